@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -64,7 +64,7 @@ public interface TransactionApi {
     }
 
     /** The rest is as in {@link SendMany}. */
-    record SendOutputs(List<Output> outputs, OptionalInt feeratePerKw, int leastConfirmations) {
+    record SendOutputs(List<TransactionOutput> outputs, OptionalInt feeratePerKw, int leastConfirmations) {
     }
 
     /**

@@ -19,6 +19,7 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -66,7 +67,7 @@ final class Fundings {
         for (int i = 0; i < block.transactions().size(); i++) {
             ChainTransaction transaction = block.transactions().get(i);
             if (transaction.txid().equals(funding.txid()) && isIn(transaction, funding.index())) {
-                ChainTransaction.Output output = transaction.outputs().get(funding.index());
+                TransactionOutput output = transaction.outputs().get(funding.index());
                 return Optional.of(new Found(output.amountSat(), output.scriptPubkey(),
                         ShortChannelId.of(block.height(), i, funding.index()), transaction.isCoinbase()));
             }

@@ -17,6 +17,7 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.CommitmentNumber;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -107,7 +108,7 @@ public final class ClosingTransactions {
     /** What a mutual close pays to our closing script. */
     public static long settledSat(ChainTransaction transaction, Bytes deliveryScript) {
         return transaction.outputs().stream().filter(output -> output.scriptPubkey().equals(deliveryScript))
-                .mapToLong(ChainTransaction.Output::amountSat).sum();
+                .mapToLong(TransactionOutput::amountSat).sum();
     }
 
     /**

@@ -12,15 +12,15 @@ final class ChannelSums {
     private final AtomicInteger withAnchors = new AtomicInteger();
 
     /** No coins pay for one that may never be funded, and anybody can open those. */
-    static boolean hasAnchors(ChannelState state) {
-        return state instanceof Live it && it.funded().params().format().hasAnchors() && !it.funded().awaitsFunding();
+    static boolean needsReserve(ChannelState state) {
+        return state instanceof Live it && it.funded().params().format().allowsCpfp() && !it.funded().awaitsFunding();
     }
 
     /** {@link ChannelState#NEW} stands for one that is not in this process. */
     void changed(ChannelState was, ChannelState now) {
         claimWeight.addAndGet(now.claimWeight() - was.claimWeight());
         live.addAndGet((now instanceof Live ? 1 : 0) - (was instanceof Live ? 1 : 0));
-        withAnchors.addAndGet((hasAnchors(now) ? 1 : 0) - (hasAnchors(was) ? 1 : 0));
+        withAnchors.addAndGet((needsReserve(now) ? 1 : 0) - (needsReserve(was) ? 1 : 0));
     }
 
     long claimWeight() {

@@ -101,8 +101,8 @@ public final class NodeChannels {
      * @param revision the sequence number of its last event
      */
     public record Seen(ChannelRef ref, ChannelState state, boolean connected, long revision) {
-        private boolean hasAnchors() {
-            return ChannelSums.hasAnchors(state);
+        private boolean needsReserve() {
+            return ChannelSums.needsReserve(state);
         }
     }
 
@@ -143,7 +143,7 @@ public final class NodeChannels {
 
     /** All that the node is funding, whoever pays for them, and some that end. */
     public Stream<ChannelRef> mayBeFunding() {
-        return Stream.of(funding.keySet().stream(), seen.values().stream().filter(Seen::hasAnchors).map(Seen::ref),
+        return Stream.of(funding.keySet().stream(), seen.values().stream().filter(Seen::needsReserve).map(Seen::ref),
                 remote.mayBeFunding()).flatMap(refs -> refs).filter(ref -> index.get(ref).isEmpty());
     }
 
@@ -158,7 +158,7 @@ public final class NodeChannels {
      * one has in them is part of its {@link ClaimWeight}.
      */
     public int mostSlots() {
-        return all().stream().filter(channel -> channel.params().format().hasAnchors())
+        return all().stream().filter(channel -> channel.params().format().allowsCpfp())
                 .mapToInt(channel -> channel.params().local().maxAcceptedHtlcs()).max().orElse(0);
     }
 
@@ -263,7 +263,7 @@ public final class NodeChannels {
         unconfirmed.remove(ref);
         boolean wasFunding = funding.remove(ref) != null;
         Seen was = seen.remove(ref);
-        if (was != null && was.hasAnchors()) {
+        if (was != null && was.needsReserve()) {
             remote.keep(ref, was.state.claimWeight());
             remote.moves(ref, open.containsKey(ref));
         }
@@ -402,7 +402,7 @@ public final class NodeChannels {
     public Optional<HostedChannel> hosted(ChannelRef ref) {
         Optional<Boolean> counts = Optional.ofNullable(funding.get(ref));
         return seen(ref).filter(known -> known.state instanceof Live).map(known -> HostedChannel.of(known,
-                        Optional.ofNullable(open.get(ref)), known.hasAnchors() || counts.orElse(false)))
+                        Optional.ofNullable(open.get(ref)), known.needsReserve() || counts.orElse(false)))
                 .or(() -> counts.map(anchors -> new HostedChannel(ref, Optional.empty(), anchors, 0)));
     }
 

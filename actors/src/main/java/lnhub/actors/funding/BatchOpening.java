@@ -32,8 +32,8 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Unfunded;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.Features;
 
@@ -234,8 +234,8 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
         } else if (parts.stream().allMatch(each -> each.wanted.isPresent())) {
             phase = Phase.FUNDING;
             making = true;
-            List<Output> outputs = parts.stream().map(each -> each.wanted.orElseThrow())
-                    .map(each -> new Output(each.amountSat(), each.script())).toList();
+            List<TransactionOutput> outputs = parts.stream().map(each -> each.wanted.orElseThrow())
+                    .map(each -> new TransactionOutput(each.amountSat(), each.script())).toList();
             int feerate = Math.max(batch.feeratePerKw().orElseGet(services.chain().view()::feeratePerKw),
                     services.chain().view().mempoolMinimum());
             getContext().pipeToSelf(funding.make(outputs, feerate, batch.leastConfirmations()), Funded::new);

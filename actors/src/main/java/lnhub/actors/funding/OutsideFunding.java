@@ -14,10 +14,10 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.psbt.Psbt;
-import lnhub.protocol.psbt.UnsignedTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.SegwitAddress;
@@ -68,7 +68,7 @@ final class OutsideFunding {
         byte[] program = channel.script().slice(2, P2WSH_SIZE).toArray();
         return new OpenUpdate.FundingWanted(SegwitAddress.fromProgram(
                 NodeFacts.bitcoin(services.facts().network()), 0, program).toBech32(), channel.amountSat(),
-                template.paying(new Output(channel.amountSat(), channel.script())).encode());
+                template.paying(new TransactionOutput(channel.amountSat(), channel.script())).encode());
     }
 
     /**
@@ -90,8 +90,8 @@ final class OutsideFunding {
         return step instanceof Step.Verify verify ? verify(verify) : finalise((Step.Finalise) step);
     }
 
-    private Output output() {
-        return wanted.map(channel -> new Output(channel.amountSat(), channel.script())).orElseThrow();
+    private TransactionOutput output() {
+        return wanted.map(channel -> new TransactionOutput(channel.amountSat(), channel.script())).orElseThrow();
     }
 
     private Optional<Command> verify(Step.Verify verify) {
@@ -101,7 +101,8 @@ final class OutsideFunding {
         UnsignedTransaction transaction = psbt.transaction();
         Refusals.check(transaction.outputs().contains(output()), "the PSBT does not pay " + output().amountSat()
                 + " sat to the channel's address");
-        Refusals.check(transaction.outputs().stream().map(Output::scriptPubkey).filter(output().scriptPubkey()::equals)
+        Refusals.check(transaction.outputs().stream().map(TransactionOutput::scriptPubkey)
+                .filter(output().scriptPubkey()::equals)
                 .count() == 1, "the PSBT pays the channel's address more than once: all but one would be lost");
         Refusals.check(!transaction.inputs().isEmpty(), "the PSBT has no inputs");
         verified = Optional.of(transaction);
@@ -121,7 +122,7 @@ final class OutsideFunding {
         Bytes raw = finalise.transaction().orElseGet(() -> Refusals.read("the PSBT",
                 PsbtTemplate.parse(finalise.psbt().orElseThrow()).finalised(), Psbt::extract));
         ChainTransaction transaction = Refusals.read("the transaction", raw, ChainTransaction::parse);
-        Refusals.check(UnsignedTransaction.of(transaction).equals(agreed), "the signed transaction is not the one that"
+        Refusals.check(transaction.unsigned().equals(agreed), "the signed transaction is not the one that"
                 + " was verified");
         Refusals.check(transaction.inputs().stream().noneMatch(input -> input.witness().isEmpty()), "all inputs must"
                 + " be segwit: else others could change the id of the transaction, and the channel would be lost");
@@ -132,7 +133,7 @@ final class OutsideFunding {
         return Optional.empty();
     }
 
-    private Command given(Bytes raw, Bytes32 txid, List<Output> outputs) {
+    private Command given(Bytes raw, Bytes32 txid, List<TransactionOutput> outputs) {
         over = true;
         return new Command.FundingPrepared(raw, new OutPoint(txid, outputs.indexOf(output())));
     }
@@ -156,7 +157,7 @@ final class OutsideFunding {
             return true;
         });
         for (int i = 0; i < transaction.outputs().size(); i++) {
-            Output output = transaction.outputs().get(i);
+            TransactionOutput output = transaction.outputs().get(i);
             if (mayPayChannel(output) && !output.equals(output())) {
                 CompletionStage<Boolean> other = services.channels().members().find(transaction.outPoint(i))
                         .thenApply(found -> found.filter(channel -> channel.state() instanceof Live live
@@ -168,7 +169,7 @@ final class OutsideFunding {
         return agreed;
     }
 
-    static boolean mayPayChannel(Output output) {
+    static boolean mayPayChannel(TransactionOutput output) {
         return output.scriptPubkey().length() == P2WSH_SIZE && output.scriptPubkey().at(0) == 0;
     }
 

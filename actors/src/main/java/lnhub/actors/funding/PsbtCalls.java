@@ -21,10 +21,10 @@ import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.AwakeChannels;
 import lnhub.actors.services.ChosenFeerate;
 import lnhub.actors.services.Refusals;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.psbt.Psbt;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -232,7 +232,8 @@ public final class PsbtCalls implements PsbtApi {
             for (int i = 0; i < psbt.transaction().inputs().size(); i++) {
                 Wallet.Coin coin = known.get(psbt.transaction().inputs().get(i).outPoint());
                 if (coin != null && !psbt.isFinal(i)) {
-                    told = told.withSpent(i, new Output(coin.output().amountSat(), coin.output().scriptPubkey()));
+                    told = told.withSpent(i, new TransactionOutput(coin.output().amountSat(),
+                            coin.output().scriptPubkey()));
                     requireSignable(told, i, !coin.locked() || leased.contains(coin.output().outPoint()));
                     ours.add(i);
                 }

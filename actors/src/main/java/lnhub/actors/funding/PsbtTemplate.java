@@ -12,10 +12,10 @@ import lnhub.actors.api.WalletApi.Cost;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.services.Refusals;
 import lnhub.actors.services.SpendingCost;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.psbt.Psbt;
-import lnhub.protocol.psbt.UnsignedTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 
 /** What a program wants paid, and which coins of the wallet it takes. Amounts of outputs are what is paid. */
@@ -67,16 +67,17 @@ public final class PsbtTemplate {
 
     private static UnsignedTransaction transaction(Template.Payments payments, Function<String, Bytes> scriptOf) {
         return transaction(payments.inputs(), payments.amountsSat().entrySet().stream().map(payment ->
-                new Output(payment.getValue(), Refusals.read("address", payment.getKey(), scriptOf))).toList());
+                new TransactionOutput(payment.getValue(),
+                Refusals.read("address", payment.getKey(), scriptOf))).toList());
     }
 
-    private static UnsignedTransaction transaction(List<OutPoint> inputs, List<Output> outputs) {
+    private static UnsignedTransaction transaction(List<OutPoint> inputs, List<TransactionOutput> outputs) {
         return Refusals.read("the outputs", outputs, paid -> new UnsignedTransaction(VERSION,
                 inputs.stream().map(input -> new UnsignedTransaction.Input(input, REPLACEABLE)).toList(), paid, 0));
     }
 
     /** A template with nothing but these. */
-    public static Psbt paying(List<Output> outputs) {
+    public static Psbt paying(List<TransactionOutput> outputs) {
         return Psbt.of(transaction(List.of(), outputs));
     }
 
@@ -86,20 +87,20 @@ public final class PsbtTemplate {
      * @throws lnhub.actors.api.NodeApi.Refused when they do not suffice
      */
     Plan plan(List<Wallet.Coin> all, List<Coin> free) {
-        Map<OutPoint, Output> known = new HashMap<>();
+        Map<OutPoint, TransactionOutput> known = new HashMap<>();
         all.forEach(coin -> known.put(coin.output().outPoint(),
-                new Output(coin.output().amountSat(), coin.output().scriptPubkey())));
+                new TransactionOutput(coin.output().amountSat(), coin.output().scriptPubkey())));
         List<UnsignedTransaction.Input> inputs = psbt.transaction().inputs();
         Psbt told = psbt;
         long givenSat = 0;
         long weight = 0;
         for (int i = 0; i < inputs.size(); i++) {
-            Output spent = spent(i, known);
+            TransactionOutput spent = spent(i, known);
             told = told.withSpent(i, spent);
             givenSat += spent.amountSat();
             weight += weight(i, spent.scriptPubkey());
         }
-        List<Output> outputs = psbt.transaction().outputs();
+        List<TransactionOutput> outputs = psbt.transaction().outputs();
         List<Integer> lengths = outputs.stream().map(output -> output.scriptPubkey().length()).toList();
         long paidSat = psbt.transaction().outputSat();
         if (begun) {
@@ -111,7 +112,7 @@ public final class PsbtTemplate {
         return inputs.isEmpty() ? plan(told, free, cost) : exactly(told, free, cost);
     }
 
-    private Output spent(int input, Map<OutPoint, Output> known) {
+    private TransactionOutput spent(int input, Map<OutPoint, TransactionOutput> known) {
         OutPoint outPoint = psbt.transaction().inputs().get(input).outPoint();
         return Optional.ofNullable(known.get(outPoint)).or(() -> psbt.spent(input)).orElseThrow(() ->
                 Refusals.precondition("input " + input + " is no coin of the wallet, and what it spends is not said"));
@@ -164,7 +165,8 @@ public final class PsbtTemplate {
         }
         Psbt funded = told;
         for (Coin coin : chosen) {
-            funded = funded.spending(coin.outPoint(), REPLACEABLE, new Output(coin.amountSat(), coin.scriptPubkey()));
+            funded = funded.spending(coin.outPoint(), REPLACEABLE,
+                    new TransactionOutput(coin.amountSat(), coin.scriptPubkey()));
         }
         return new Plan(funded, chosen, fee.feeSat(), cost.leftSat(chosen) - fee.feeSat(), change);
     }
@@ -174,7 +176,8 @@ public final class PsbtTemplate {
         if (plan.changeSat == 0) {
             return plan.psbt;
         }
-        return script.map(own -> plan.psbt.paying(new Output(plan.changeSat, own))).orElseGet(() -> plan.psbt.paying(
+        return script.map(own -> plan.psbt.paying(new TransactionOutput(plan.changeSat, own))).orElseGet(() ->
+                plan.psbt.paying(
                 plan.change, plan.psbt.transaction().outputs().get(plan.change).amountSat() + plan.changeSat));
     }
 }

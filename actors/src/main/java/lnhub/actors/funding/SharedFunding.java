@@ -13,11 +13,11 @@ import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.psbt.Psbt;
-import lnhub.protocol.psbt.UnsignedTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes32;
 
 /**
@@ -43,7 +43,7 @@ final class SharedFunding {
         return services.chain().wallet();
     }
 
-    CompletionStage<Made> make(List<Output> channels, int feeratePerKw, int leastConfirmations) {
+    CompletionStage<Made> make(List<TransactionOutput> channels, int feeratePerKw, int leastConfirmations) {
         Bytes32 name = Hashes.sha256(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
         Psbt template = Psbt.of(new UnsignedTransaction(VERSION, List.of(), channels, 0));
         PsbtApi.Fund wanted = new PsbtApi.Fund(new PsbtApi.Template.Whole(template.encode()), feeratePerKw,
@@ -55,7 +55,7 @@ final class SharedFunding {
                 }));
     }
 
-    private CompletionStage<Made> sign(Bytes32 name, PsbtApi.Funded funded, List<Output> channels) {
+    private CompletionStage<Made> sign(Bytes32 name, PsbtApi.Funded funded, List<TransactionOutput> channels) {
         return psbts.finalise(funded.psbt()).thenCompose(signed ->
                 services.chain().blocks().refusal(signed.transaction()).thenCompose(refused -> {
                     refused.ifPresent(why -> {
@@ -66,7 +66,7 @@ final class SharedFunding {
                     long paidSat = funded.leased().stream().mapToLong(PsbtApi.LeasedCoin::amountSat).sum();
                     FundedTransaction made = new FundedTransaction(signed.transaction(), tx.txid(),
                             places.getLast().index(),
-                            paidSat - tx.outputs().stream().mapToLong(Output::amountSat).sum());
+                            paidSat - tx.outputs().stream().mapToLong(TransactionOutput::amountSat).sum());
                     // What is leased, too, the wallet would still sign for programs.
                     return wallet().keep(name, made).thenCompose(kept -> endLease(name, funded))
                             .thenApply(kept -> new Made(name, made, places));

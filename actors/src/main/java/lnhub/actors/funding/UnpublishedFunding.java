@@ -16,8 +16,8 @@ import lnhub.actors.services.Refusals;
 import lnhub.protocol.channel.AwaitingSignature;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -81,12 +81,12 @@ public final class UnpublishedFunding {
     }
 
     /** Fails with a refusal when a payment of the wallet would go to a channel: no peer has signed for that. */
-    public CompletionStage<Void> requireNoChannel(List<Output> payees, FundingAddresses addresses) {
+    public CompletionStage<Void> requireNoChannel(List<TransactionOutput> payees, FundingAddresses addresses) {
         if (payees.stream().noneMatch(OutsideFunding::mayPayChannel)) {
             return CompletableFuture.completedFuture(null);
         }
         return AwakeChannels.inEveryProcess(services).thenApply(addresses::with).thenAccept(ofChannels -> {
-            if (payees.stream().map(Output::scriptPubkey).anyMatch(ofChannels::contains)) {
+            if (payees.stream().map(TransactionOutput::scriptPubkey).anyMatch(ofChannels::contains)) {
                 throw Refusals.precondition("nothing was paid: that is the address of a channel, and what its peer has"
                         + " not signed for would be lost. Give an opening its PSBT (hub wallet psbt fund)");
             }

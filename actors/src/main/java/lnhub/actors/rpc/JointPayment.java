@@ -30,8 +30,8 @@ import lnhub.actors.services.ChosenFeerate;
 import lnhub.actors.services.Errand;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -57,9 +57,11 @@ final class JointPayment {
     }
 
     private CompletionStage<Bytes32> send(SendMany request, Errand<?> errand) {
-        List<Output> outputs = request.amountsSat().entrySet().stream().map(payment -> new Output(payment.getValue(),
+        List<TransactionOutput> outputs = request.amountsSat().entrySet().stream().map(payment ->
+                new TransactionOutput(payment.getValue(),
                 Refusals.read("address", payment.getKey(), wallet()::scriptOf)))
-                .sorted(Comparator.comparing(Output::scriptPubkey).thenComparing(Output::amountSat)).toList();
+                .sorted(Comparator.comparing(TransactionOutput::scriptPubkey)
+                .thenComparing(TransactionOutput::amountSat)).toList();
         Bytes script = first(outputs);
         Function<Bytes32, CompletionStage<Bytes32>> payment = name -> send(request.requestId(), name,
                 new Template.Payments(List.of(), request.amountsSat()), outputs, request.feeratePerKw(),
@@ -111,7 +113,7 @@ final class JointPayment {
                 .thenApply(Wallet.FundedTransaction::signedTx));
     }
 
-    private static Bytes first(List<Output> outputs) {
+    private static Bytes first(List<TransactionOutput> outputs) {
         Refusals.check(!outputs.isEmpty(), "there is nobody to pay");
         return outputs.getFirst().scriptPubkey();
     }
@@ -126,7 +128,7 @@ final class JointPayment {
 
     /** @param payees the wallet remembers the payment by the first one */
     private CompletionStage<Wallet.FundedTransaction> send(String requestId, Bytes32 name, Template payments,
-            List<Output> payees, OptionalInt chosen, int leastConfirmations, Errand<?> errand) {
+            List<TransactionOutput> payees, OptionalInt chosen, int leastConfirmations, Errand<?> errand) {
         Bytes script = first(payees);
         ChosenFeerate.checkKnown(chosen, services.chain().view());
         int feerate = chosen.orElseGet(services.chain().view()::feeratePerKw);
@@ -141,9 +143,9 @@ final class JointPayment {
     private static Wallet.FundedTransaction transaction(Bytes signed, Bytes script, Funded funded) {
         ChainTransaction tx = ChainTransaction.parse(signed);
         long feeSat = funded.leased().stream().mapToLong(LeasedCoin::amountSat).sum()
-                - tx.outputs().stream().mapToLong(Output::amountSat).sum();
+                - tx.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
         return new Wallet.FundedTransaction(signed, tx.txid(),
-                tx.outputs().stream().map(Output::scriptPubkey).toList().indexOf(script), feeSat);
+                tx.outputs().stream().map(TransactionOutput::scriptPubkey).toList().indexOf(script), feeSat);
     }
 
     private CompletionStage<Wallet.FundedTransaction> pay(

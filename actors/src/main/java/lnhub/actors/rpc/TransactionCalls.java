@@ -290,7 +290,7 @@ final class TransactionCalls implements TransactionApi {
 
     private static boolean waitsForABlock(ShownChannel channel) {
         return switch (channel.state()) {
-            case OnChain forced -> forced.spentBy().isEmpty() && forced.funded().params().format().hasAnchors();
+            case OnChain forced -> forced.spentBy().isEmpty() && forced.funded().params().format().allowsCpfp();
             case Closing agreed -> agreed.paysCloseScript();
             default -> false;
         };

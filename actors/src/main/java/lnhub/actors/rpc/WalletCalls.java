@@ -22,9 +22,9 @@ import lnhub.actors.services.AwakeChannels;
 import lnhub.actors.services.ChosenFeerate;
 import lnhub.actors.services.Errand;
 import lnhub.actors.services.Refusals;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.sweep.SweepPromise;
 import lnhub.protocol.transactions.CoinChoice;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -75,7 +75,7 @@ final class WalletCalls {
                 .thenCompose(first -> first.isPresent() ? CompletableFuture.completedFuture(first.get().txid())
                         : new AwakeChannels(services).counted()
                                 .thenCompose(all -> new UnpublishedFunding(services).requireNoChannel(
-                                        List.of(new Output(0, script)), addresses))
+                                        List.of(new TransactionOutput(0, script)), addresses))
                                 .thenRun(errand::requireWanted)
                                 .thenCompose(wanted -> pay(request, name, script, errand)));
     }

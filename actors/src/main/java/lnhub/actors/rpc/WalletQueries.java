@@ -14,6 +14,7 @@ import lnhub.actors.services.SpendingCost;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.persistence.tables.WalletTransactions.Row;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.script.Script;
@@ -141,7 +142,7 @@ final class WalletQueries implements WalletApi {
 
     private List<Output> outputs(ChainTransaction tx, Row row) {
         return IntStream.range(0, tx.outputs().size()).mapToObj(i -> {
-            ChainTransaction.Output output = tx.outputs().get(i);
+            TransactionOutput output = tx.outputs().get(i);
             return new Output(output.amountSat(), output.scriptPubkey(), address(output.scriptPubkey()),
                     row.ourOutputs().get(i));
         }).toList();

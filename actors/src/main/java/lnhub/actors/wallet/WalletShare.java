@@ -22,6 +22,7 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -167,7 +168,7 @@ public final class WalletShare {
         int length = funding.script().length();
         return funding.feeSat() + ChainTransaction.parse(funding.signedTx()).outputs().stream()
                 .filter(output -> output.scriptPubkey().length() == length)
-                .mapToLong(ChainTransaction.Output::amountSat).sum();
+                .mapToLong(TransactionOutput::amountSat).sum();
     }
 
     private static CompletionStage<Long> leasedSat(Wallet wallet, List<Wallet.Coin> coins) {

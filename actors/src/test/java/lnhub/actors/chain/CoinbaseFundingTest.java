@@ -10,6 +10,7 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class CoinbaseFundingTest {
     private void fundedBy(OutPoint spent) {
         ChainTransaction funding = new ChainTransaction(ScriptedChain.hash("funding"), 2,
                 List.of(new ChainTransaction.Input(spent, 0, List.of())),
-                List.of(new ChainTransaction.Output(300_000_000, ScriptedChain.script("channel"))), 0,
+                List.of(new TransactionOutput(300_000_000, ScriptedChain.script("channel"))), 0,
                 ScriptedChain.script("raw"));
         fundings.watch(REF, new Effect.WatchFunding(funding.outPoint(0), ScriptedChain.script("channel"),
                 300_000_000, DEPTH, 0, Optional.empty(), false));

@@ -10,6 +10,7 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
@@ -24,8 +25,8 @@ class FundingsTest {
     private final List<String> told = new ArrayList<>();
     private final Fundings fundings = new Fundings((ref, command) -> told.add(ref + " " + command));
     private final ChainTransaction batch = new ChainTransaction(ScriptedChain.hash("batch"), 2, List.of(), List.of(
-            new ChainTransaction.Output(1_000_000, ScriptedChain.script("a")),
-            new ChainTransaction.Output(2_000_000, ScriptedChain.script("b"))), 0, ScriptedChain.script("raw"));
+            new TransactionOutput(1_000_000, ScriptedChain.script("a")),
+            new TransactionOutput(2_000_000, ScriptedChain.script("b"))), 0, ScriptedChain.script("raw"));
     private final Block block = new Block(HEIGHT, ScriptedChain.hash("block"), Bytes32.ZEROES, 0, List.of(batch));
 
     private void watch(ChannelRef ref, int index, long sat, String script) {

@@ -14,6 +14,7 @@ import java.util.concurrent.ForkJoinPool;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
@@ -26,7 +27,7 @@ public final class ScriptedChain implements Chain {
     static final FeeRates RATES = new FeeRates(new TreeMap<>(Map.of(6, 1_000)), 253);
 
     private final List<Block> blocks = new ArrayList<>();
-    private final Map<OutPoint, ChainTransaction.Output> created = new HashMap<>();
+    private final Map<OutPoint, TransactionOutput> created = new HashMap<>();
     private final List<ChainTransaction> mempool = new CopyOnWriteArrayList<>();
     private BlockListener listener;
     private int forks;
@@ -57,7 +58,7 @@ public final class ScriptedChain implements Chain {
             inputs.add(new ChainTransaction.Input(spent, 0, List.of()));
         }
         return new ChainTransaction(hash(name), 2, inputs,
-                List.of(new ChainTransaction.Output(1_000_000, script(name))), 0,
+                List.of(new TransactionOutput(1_000_000, script(name))), 0,
                 Bytes.wrap(name.getBytes(java.nio.charset.StandardCharsets.US_ASCII)));
     }
 

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -93,7 +94,7 @@ record SimBranch(List<Block> blocks) {
         for (Block block : blocks) {
             for (ChainTransaction transaction : block.transactions()) {
                 if (transaction.txid().equals(output.txid())) {
-                    ChainTransaction.Output paid = transaction.outputs().getFirst();
+                    TransactionOutput paid = transaction.outputs().getFirst();
                     found = Optional.of(new Unspent(output, paid.amountSat(), paid.scriptPubkey(), block.height(),
                             blocks.size() - block.height()));
                 } else if (transaction.inputSpending(output).isPresent()) {

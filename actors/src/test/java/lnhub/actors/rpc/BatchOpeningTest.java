@@ -27,10 +27,10 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.psbt.Psbt;
-import lnhub.protocol.psbt.UnsignedTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.AfterEach;
@@ -43,8 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 class BatchOpeningTest {
     private static final long COIN_SAT = 5_000_000;
-    private static final Output FIRST = output(1);
-    private static final Output LAST = output(2);
+    private static final TransactionOutput FIRST = output(1);
+    private static final TransactionOutput LAST = output(2);
 
     @TempDir
     private Path folder;
@@ -72,8 +72,8 @@ class BatchOpeningTest {
         hub.close();
     }
 
-    private static Output output(int n) {
-        return new Output(n * 1_000_000L, Bytes.fromHex("0020" + ("0" + n).repeat(32)));
+    private static TransactionOutput output(int n) {
+        return new TransactionOutput(n * 1_000_000L, Bytes.fromHex("0020" + ("0" + n).repeat(32)));
     }
 
     private void channel(int n, TestProbe<Command> told) {
@@ -139,7 +139,7 @@ class BatchOpeningTest {
     void theCoinThatPaysForAllIsSignedForNobodyElse() throws Exception {
         beginWithFirst(begin());
         Psbt other = Psbt.of(new UnsignedTransaction(2, List.of(), List.of(FIRST), 0))
-                .spending(TestStates.funding(9), -3, new Output(COIN_SAT, FakeSigner.SCRIPT));
+                .spending(TestStates.funding(9), -3, new TransactionOutput(COIN_SAT, FakeSigner.SCRIPT));
         assertThatThrownBy(() -> TestHub.get(hub.api.psbts().sign(other.encode())))
                 .hasMessageContaining("input 0 spends a coin that is kept for a channel");
     }

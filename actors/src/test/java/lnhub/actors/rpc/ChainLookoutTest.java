@@ -15,6 +15,7 @@ import lnhub.actors.chain.Unspent;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +34,7 @@ class ChainLookoutTest {
     private static final ChainTransaction WANTED = new ChainTransaction(TestStates.bytes32(42), 2,
             List.of(new ChainTransaction.Input(new OutPoint(TestStates.bytes32(40), 0), 0, List.of()),
                     new ChainTransaction.Input(SPENT, 0, List.of(Bytes.EMPTY, KEY))),
-            List.of(new ChainTransaction.Output(1_000, SCRIPT)), 0, Bytes.EMPTY);
+            List.of(new TransactionOutput(1_000, SCRIPT)), 0, Bytes.EMPTY);
 
     @TempDir
     Path folder;

@@ -29,6 +29,7 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.CommitmentNumber;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Tag;
@@ -49,7 +50,7 @@ class DirectoryLogTest {
     private static ChainTransaction spend(int n, int lockTime, int sequence) {
         return new ChainTransaction(TestStates.bytes32(60 + n), 2,
                 List.of(new ChainTransaction.Input(TestStates.funding(n), sequence, List.of())),
-                List.of(new ChainTransaction.Output(123_000, TestStates.CLOSE_SCRIPT)), lockTime, Bytes.EMPTY);
+                List.of(new TransactionOutput(123_000, TestStates.CLOSE_SCRIPT)), lockTime, Bytes.EMPTY);
     }
 
     private static ChainTransaction commitment(int n, long number) {

@@ -16,7 +16,7 @@ import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.ChainTransaction.Output;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,8 +60,10 @@ class JointPaymentTest {
         assertThat(hub.wallet.paid).singleElement().satisfies(payment -> {
             ChainTransaction tx = ChainTransaction.parse(payment.signedTx());
             assertThat(tx.txid()).isEqualTo(txid).isEqualTo(payment.txid());
-            assertThat(tx.outputs()).hasSize(3).contains(new Output(20_000, ONE), new Output(30_000, OTHER));
-            assertThat(tx.outputs().stream().mapToLong(Output::amountSat).sum()).isEqualTo(100_000 - payment.feeSat());
+            assertThat(tx.outputs()).hasSize(3).contains(new TransactionOutput(20_000, ONE),
+                    new TransactionOutput(30_000, OTHER));
+            assertThat(tx.outputs().stream().mapToLong(TransactionOutput::amountSat).sum())
+                    .isEqualTo(100_000 - payment.feeSat());
             assertThat(payment.feeSat()).isPositive();
         });
     }
@@ -94,14 +96,16 @@ class JointPaymentTest {
     /** Programs write data into the chain so, and pay scripts that have no address. */
     @Test
     void outputsWithoutAnAddressArePaid() throws Exception {
-        List<Output> outputs = List.of(new Output(0, Bytes.fromHex("6a02beef")), new Output(20_000, ONE));
+        List<TransactionOutput> outputs = List.of(new TransactionOutput(0, Bytes.fromHex("6a02beef")),
+                new TransactionOutput(20_000, ONE));
         Bytes sent = TestHub.get(hub.api.transactions().sendOutputs(
                 new SendOutputs(outputs, OptionalInt.of(TestStates.FEERATE), 1)));
-        assertThat(ChainTransaction.parse(sent).outputs()).hasSize(3).startsWith(outputs.toArray(Output[]::new));
+        assertThat(ChainTransaction.parse(sent).outputs()).hasSize(3)
+                .startsWith(outputs.toArray(TransactionOutput[]::new));
         assertThat(hub.wallet.paid).singleElement().satisfies(payment ->
                 assertThat(payment.signedTx()).isEqualTo(sent));
         assertThatThrownBy(() -> hub.api.transactions().sendOutputs(new SendOutputs(
-                List.of(new Output(5_000, Bytes.EMPTY)), OptionalInt.empty(), 1)))
+                List.of(new TransactionOutput(5_000, Bytes.EMPTY)), OptionalInt.empty(), 1)))
                 .hasMessageContaining("anybody could take it");
     }
 

@@ -28,11 +28,11 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.psbt.Psbt;
-import lnhub.protocol.psbt.UnsignedTransaction;
 import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
@@ -46,8 +46,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 class OutsideFundingTest {
     private static final Bytes32 ID = TestStates.bytes32(80);
-    private static final Output CHANNEL = new Output(1_000_000, Bytes.fromHex("0020" + "01".repeat(32)));
-    private static final Output OTHER_CHANNEL = new Output(2_000_000, Bytes.fromHex("0020" + "02".repeat(32)));
+    private static final TransactionOutput CHANNEL = new TransactionOutput(1_000_000,
+            Bytes.fromHex("0020" + "01".repeat(32)));
+    private static final TransactionOutput OTHER_CHANNEL = new TransactionOutput(2_000_000,
+            Bytes.fromHex("0020" + "02".repeat(32)));
 
     @TempDir
     private Path folder;
@@ -91,9 +93,9 @@ class OutsideFundingTest {
         return outcomes;
     }
 
-    private static Psbt paying(Output... outputs) {
+    private static Psbt paying(TransactionOutput... outputs) {
         return Psbt.of(new UnsignedTransaction(2, List.of(), List.of(outputs), 0)).spending(TestStates.funding(9), -3,
-                new Output(9_000_000, FakeSigner.SCRIPT));
+                new TransactionOutput(9_000_000, FakeSigner.SCRIPT));
     }
 
     private static Bytes signed(Psbt psbt) {
@@ -121,7 +123,7 @@ class OutsideFundingTest {
     @Test
     void theChannelGetsTheSignedTransaction() throws Exception {
         ActorRef<Outcome> outcomes = begin(true);
-        Psbt psbt = paying(new Output(5_000, TestStates.CLOSE_SCRIPT), CHANNEL);
+        Psbt psbt = paying(new TransactionOutput(5_000, TestStates.CLOSE_SCRIPT), CHANNEL);
         verify(psbt, false);
         finalise(signed(psbt));
         Command.FundingPrepared prepared = channel.expectMessageClass(Command.FundingPrepared.class);
@@ -262,7 +264,7 @@ class OutsideFundingTest {
     @Test
     void norWhenTheNodeHoldsItBackFromTheChannel() throws Exception {
         begin(true);
-        Psbt psbt = paying(CHANNEL, new Output(5_000_000, Bytes.fromHex("0020" + "03".repeat(32))));
+        Psbt psbt = paying(CHANNEL, new TransactionOutput(5_000_000, Bytes.fromHex("0020" + "03".repeat(32))));
         verify(psbt, false);
         finalise(signed(psbt));
         assertNotPublished(psbt);
@@ -290,7 +292,7 @@ class OutsideFundingTest {
     @Test
     void norWhenItsCoinIsNestedSegwit() throws Exception {
         begin(true);
-        Psbt psbt = paying(CHANNEL, new Output(5_000_000, Bytes.fromHex("0020" + "03".repeat(32))));
+        Psbt psbt = paying(CHANNEL, new TransactionOutput(5_000_000, Bytes.fromHex("0020" + "03".repeat(32))));
         int scriptAt = 2 * (4 + 2 + 1 + 36);
         Bytes nested = Bytes.fromHex(new StringBuilder(signed(psbt).toHex())
                 .replace(scriptAt, scriptAt + 2, "17160014" + "04".repeat(20)).toString());
@@ -303,17 +305,17 @@ class OutsideFundingTest {
     @Test
     void norAnotherTransactionThanThePeerHasSignedFor() throws Exception {
         begin(false);
-        Psbt first = paying(CHANNEL, new Output(7_999_000, TestStates.CLOSE_SCRIPT));
+        Psbt first = paying(CHANNEL, new TransactionOutput(7_999_000, TestStates.CLOSE_SCRIPT));
         verify(first, true);
         show(new OutPoint(first.transaction().txid(), 0), true);
-        assertNotPublished(paying(CHANNEL, new Output(7_990_000, TestStates.CLOSE_SCRIPT)));
+        assertNotPublished(paying(CHANNEL, new TransactionOutput(7_990_000, TestStates.CLOSE_SCRIPT)));
     }
 
     /** As after a restart: nothing was shown to this process. */
     @Test
     void norAnotherOneForAChannelFromBefore() {
         ChannelParams params = ((Live) show(TestStates.funding(7), true)).funded().params();
-        assertNotPublished(paying(new Output(params.capacitySat(), FundingScript.scriptPubkey(
+        assertNotPublished(paying(new TransactionOutput(params.capacitySat(), FundingScript.scriptPubkey(
                 params.local().basepoints().funding(), params.remote().basepoints().funding()))));
     }
 
@@ -358,7 +360,7 @@ class OutsideFundingTest {
     @Test
     void theChannelIsNotPaidTwice() throws Exception {
         begin(true);
-        for (Output again : List.of(CHANNEL, new Output(400_000, CHANNEL.scriptPubkey()))) {
+        for (TransactionOutput again : List.of(CHANNEL, new TransactionOutput(400_000, CHANNEL.scriptPubkey()))) {
             assertRefused(Code.INVALID_ARGUMENT, "more than once",
                     new Step.Verify(paying(CHANNEL, again).encode(), false));
         }

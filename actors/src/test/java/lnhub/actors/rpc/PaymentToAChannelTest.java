@@ -24,9 +24,9 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.FundingScript;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.AfterEach;
@@ -69,7 +69,7 @@ class PaymentToAChannelTest {
             case SEND_COINS -> hub.api.sendCoins(new SendCoins(address, PAID_SAT, false, RATE, "x", CoinChoice.ANY));
             case SEND_MANY -> hub.api.transactions().sendMany(new SendMany(Map.of(address, PAID_SAT), RATE, 1, "x"));
             case SEND_OUTPUTS -> hub.api.transactions().sendOutputs(
-                    new SendOutputs(List.of(new Output(PAID_SAT, script)), RATE, 1));
+                    new SendOutputs(List.of(new TransactionOutput(PAID_SAT, script)), RATE, 1));
         };
     }
 

@@ -21,10 +21,10 @@ import lnhub.actors.api.PsbtApi.Template;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.psbt.Psbt;
-import lnhub.protocol.psbt.UnsignedTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
@@ -71,8 +71,8 @@ class PsbtCallsTest {
 
     /** A template with an input that spends what is not ours. */
     private static Psbt foreign(long sat, long paidSat) {
-        return Psbt.of(new UnsignedTransaction(2, List.of(), List.of(new Output(paidSat, PAYEE)), 0))
-                .spending(FOREIGN, -3, new Output(sat, PAYEE));
+        return Psbt.of(new UnsignedTransaction(2, List.of(), List.of(new TransactionOutput(paidSat, PAYEE)), 0))
+                .spending(FOREIGN, -3, new TransactionOutput(sat, PAYEE));
     }
 
     private static <T> void assertRefused(Code code, String text, Supplier<CompletionStage<T>> call) {
@@ -112,8 +112,8 @@ class PsbtCallsTest {
             assertThat(input.outPoint()).isEqualTo(TestStates.funding(1));
             assertThat(input.witness()).hasSize(2);
         });
-        assertThat(signed.outputs()).hasSize(2).contains(new Output(50_000, PAYEE));
-        Output change = signed.outputs().get(funded.change());
+        assertThat(signed.outputs()).hasSize(2).contains(new TransactionOutput(50_000, PAYEE));
+        TransactionOutput change = signed.outputs().get(funded.change());
         assertThat(change.scriptPubkey()).isEqualTo(TestStates.CLOSE_SCRIPT);
         assertThat(10_000 - change.amountSat()).as("2,500 sat for each 1,000 weight units").isBetween(1_390L, 1_420L);
     }
@@ -211,7 +211,8 @@ class PsbtCallsTest {
 
     @Test
     void coinsThatAreKeptForAChannelAreNotSignedFor() {
-        Psbt psbt = foreign(20_000, 10_000).spending(TestStates.funding(3), -3, new Output(30_000, FakeSigner.SCRIPT));
+        Psbt psbt = foreign(20_000, 10_000).spending(TestStates.funding(3), -3,
+                new TransactionOutput(30_000, FakeSigner.SCRIPT));
         assertRefused(Code.FAILED_PRECONDITION, "input 1 spends a coin that is kept for a channel",
                 () -> psbts.sign(psbt.encode()));
     }

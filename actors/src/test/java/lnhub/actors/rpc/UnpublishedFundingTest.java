@@ -10,11 +10,11 @@ import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.psbt.Psbt;
-import lnhub.protocol.psbt.UnsignedTransaction;
 import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,11 +27,13 @@ class UnpublishedFundingTest {
     private Path folder;
 
     private static Bytes funding(long feeSat) {
-        List<Output> outputs = List.of(new Output(PARAMS.capacitySat(), FundingScript.scriptPubkey(
+        List<TransactionOutput> outputs =
+                List.of(new TransactionOutput(PARAMS.capacitySat(), FundingScript.scriptPubkey(
                 PARAMS.local().basepoints().funding(), PARAMS.remote().basepoints().funding())),
-                new Output(9_000_000 - PARAMS.capacitySat() - feeSat, TestStates.CLOSE_SCRIPT));
+                new TransactionOutput(9_000_000 - PARAMS.capacitySat() - feeSat, TestStates.CLOSE_SCRIPT));
         return FakeSigner.sign(Psbt.of(new UnsignedTransaction(2, List.of(), outputs, 0))
-                .spending(TestStates.funding(9), -3, new Output(9_000_000, FakeSigner.SCRIPT)).toSign(List.of(0)));
+                .spending(TestStates.funding(9), -3, new TransactionOutput(9_000_000, FakeSigner.SCRIPT))
+                .toSign(List.of(0)));
     }
 
     private static ChannelState signedFor(Bytes transaction) {

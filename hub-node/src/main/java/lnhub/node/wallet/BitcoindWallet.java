@@ -31,6 +31,7 @@ import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.core.Transaction;
@@ -252,7 +253,7 @@ public final class BitcoindWallet implements Wallet, FeeUtxos {
         if (payment.isEmpty()) {
             BitcoindPayments.requireSegwit(tx);
         }
-        int index = tx.outputs().indexOf(new ChainTransaction.Output(amountSat, script));
+        int index = tx.outputs().indexOf(new TransactionOutput(amountSat, script));
         WalletState.Funded entry = new WalletState.Funded(
                 new FundedTransaction(made.rawTransaction(), tx.txid(), index, made.feeSat()), tx, payment);
         locks.put(entry);
@@ -315,7 +316,7 @@ public final class BitcoindWallet implements Wallet, FeeUtxos {
     }
 
     private static List<Bytes> scripts(ChainTransaction tx) {
-        return tx.outputs().stream().map(ChainTransaction.Output::scriptPubkey).toList();
+        return tx.outputs().stream().map(TransactionOutput::scriptPubkey).toList();
     }
 
     private FundedTransaction published(FundedTransaction payment) throws InterruptedException {

@@ -10,7 +10,7 @@ import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.wallet.WalletState.Funded;
 import lnhub.node.wallet.WalletState.Paid;
-import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -36,7 +36,7 @@ final class PaidRequests {
 
     void add(Funded entry) {
         request(entry).ifPresent(name -> {
-            ChainTransaction.Output output = entry.tx().outputs().get(entry.funded().outputIndex());
+            TransactionOutput output = entry.tx().outputs().get(entry.funded().outputIndex());
             paid.put(PaymentName.id(name), new Paid(name, output.scriptPubkey(), OptionalLong.of(output.amountSat()),
                     entry.tx().txid(), entry.funded().outputIndex(), entry.funded().feeSat(), false));
         });

@@ -21,6 +21,7 @@ import lnhub.node.wallet.WalletState.Funded;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
@@ -132,7 +133,7 @@ final class ReservedCoins {
     /** What they all pay to. */
     Stream<Bytes> scripts() {
         return funded.values().stream().flatMap(entry -> entry.tx().outputs().stream())
-                .map(ChainTransaction.Output::scriptPubkey);
+                .map(TransactionOutput::scriptPubkey);
     }
 
     void requireRoom() {

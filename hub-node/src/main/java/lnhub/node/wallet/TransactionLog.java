@@ -15,6 +15,7 @@ import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,7 +87,7 @@ public final class TransactionLog implements LedgerListener {
             receivedSat += coin.map(OwnOutput::amountSat).orElse(0L);
             closing |= coin.filter(output -> output.path().branch() == WalletKeys.Branch.CLOSING).isPresent();
         }
-        long paidSat = tx.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
+        long paidSat = tx.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
         boolean allOurs = ourInputs.cardinality() == tx.inputs().size();
         Optional<Block> in = block.filter(read -> read.height() == height);
         WalletTransactions.Row row = new WalletTransactions.Row(tx.txid(), height,

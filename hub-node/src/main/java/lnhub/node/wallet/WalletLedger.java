@@ -16,6 +16,7 @@ import lnhub.actors.chain.Unspent;
 import lnhub.node.bitcoind.BitcoinRules;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -70,7 +71,7 @@ final class WalletLedger {
     }
 
     /** @param height of its block, 0 while it is in none */
-    record OwnOutput(OutPoint outPoint, ChainTransaction.Output output, WalletKeys.Path path, int height,
+    record OwnOutput(OutPoint outPoint, TransactionOutput output, WalletKeys.Path path, int height,
             boolean coinbase) {
 
         long amountSat() {
@@ -128,7 +129,7 @@ final class WalletLedger {
         if (!outPoint.txid().equals(tx.txid()) || outPoint.index() < 0 || outPoint.index() >= tx.outputs().size()) {
             return Optional.empty();
         }
-        ChainTransaction.Output output = tx.outputs().get(outPoint.index());
+        TransactionOutput output = tx.outputs().get(outPoint.index());
         return keys.path(output.scriptPubkey()).map(path -> new OwnOutput(outPoint, output, path, 0, false));
     }
 

@@ -21,6 +21,7 @@ import lnhub.actors.chain.Wallet.Lease;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -68,7 +69,7 @@ final class WalletState {
     }
 
     /** An unspent output of ours in a block. */
-    record Coin(OutPoint outPoint, ChainTransaction.Output output, int height, boolean coinbase) {
+    record Coin(OutPoint outPoint, TransactionOutput output, int height, boolean coinbase) {
     }
 
     /**
@@ -220,7 +221,7 @@ final class WalletState {
     private static Read read(JsonNode json) throws IOException {
         List<Coin> coins = new ArrayList<>();
         for (JsonNode coin : json.path("coins")) {
-            coins.add(new Coin(outPoint(coin), new ChainTransaction.Output(coin.path("amountSat").asLong(),
+            coins.add(new Coin(outPoint(coin), new TransactionOutput(coin.path("amountSat").asLong(),
                     Bytes.fromHex(coin.path("script").asText())), index(coin, "height"),
                     coin.path("coinbase").asBoolean()));
         }

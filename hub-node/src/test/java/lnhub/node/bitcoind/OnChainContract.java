@@ -2,9 +2,9 @@ package lnhub.node.bitcoind;
 
 import lnhub.protocol.channel.OnChainCases;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.EachFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** How channels end on a chain that is reorganised, congested, or dies. */
 abstract class OnChainContract {
@@ -12,25 +12,25 @@ abstract class OnChainContract {
     abstract NodeLedger ledger();
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aReorganisationSwapsTheCommitments(CommitmentFormat format) {
         new OnChainCases(ledger()).aReorganisationSwapsTheCommitments(format);
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aReorganisationBringsACheatersCommitment(CommitmentFormat format) {
         new OnChainCases(ledger()).aReorganisationBringsACheatersCommitment(format);
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aCheatersCommitmentHasHtlcsThatAreInTheStore(CommitmentFormat format) {
         new OnChainCases(ledger()).aCheatersCommitmentHasHtlcsThatAreInTheStore(format);
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aChainThatForgetsWhatWasPublishedIsToldAgain(CommitmentFormat format) {
         new OnChainCases(ledger()).aChainThatForgetsWhatWasPublishedIsToldAgain(format);
     }

@@ -1,7 +1,6 @@
 package lnhub.node.bitcoind;
 
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.CommitmentTable;
@@ -51,7 +50,7 @@ class RealBitcoindCommitmentTableTest {
     }
 
     static List<Row> rows() {
-        return Arrays.stream(CommitmentFormat.values()).flatMap(format -> Stream.of(
+        return CommitmentFormat.ALL.stream().flatMap(format -> Stream.of(
                 CommitmentRows.current(format), CommitmentRows.previous(format),
                 CommitmentRows.grabbed(format), CommitmentRows.abandoned(format)))
                 .flatMap(rows -> CommitmentRows.sample(rows, OF_EACH_KIND).stream()).toList();

@@ -7,6 +7,7 @@ import lnhub.node.bitcoind.TestMoney;
 import lnhub.node.sandbox.chain.SteppedChain;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes32;
 
 /**
@@ -41,7 +42,7 @@ final class ChainTruth {
             heights.put(tx.txid(), height);
             inputs(tx).forEach(coin -> spenders.put(coin, tx.txid()));
             for (int i = 0; i < tx.outputs().size(); i++) {
-                ChainTransaction.Output output = tx.outputs().get(i);
+                TransactionOutput output = tx.outputs().get(i);
                 if (output.scriptPubkey().length() == P2WPKH_LENGTH
                         && !output.scriptPubkey().equals(TestMoney.SCRIPT)) {
                     paid.put(tx.outPoint(i), new Coin(output.amountSat(), height));

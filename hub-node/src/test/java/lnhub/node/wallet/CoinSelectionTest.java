@@ -10,8 +10,8 @@ import java.util.List;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.node.wallet.WalletKeys.Branch;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
-import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import net.jqwik.api.Example;
@@ -27,7 +27,7 @@ class CoinSelectionTest {
         List<OwnOutput> coins = new ArrayList<>();
         for (int i = 0; i < amounts.size(); i++) {
             coins.add(new OwnOutput(new OutPoint(Bytes32.ZEROES, i),
-                    new ChainTransaction.Output(amounts.get(i), Bytes.EMPTY),
+                    new TransactionOutput(amounts.get(i), Bytes.EMPTY),
                     new WalletKeys.Path(Branch.EXTERNAL, i), 1, false));
         }
         return coins;

@@ -20,6 +20,7 @@ import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,7 @@ class DepositWhoseCommitIsUnansweredTest {
             WalletKeys keys = new WalletKeys(WalletKeysTest.account(1, 0));
             ChainTransaction deposit = new ChainTransaction(hash(1), 2,
                     List.of(new ChainTransaction.Input(new OutPoint(hash(99), 0), 0, List.of())),
-                    List.of(new ChainTransaction.Output(70_000, keys.takeNext(WalletKeys.Branch.EXTERNAL))), 0,
+                    List.of(new TransactionOutput(70_000, keys.takeNext(WalletKeys.Branch.EXTERNAL))), 0,
                     Bytes.fromHex("01"));
 
             log.reading(new Block(10, hash(10), hash(9), 1_010, List.of(deposit)));

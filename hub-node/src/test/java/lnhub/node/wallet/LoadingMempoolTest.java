@@ -8,10 +8,10 @@ import java.util.Optional;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Wallet;
-import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.psbt.Psbt;
-import lnhub.protocol.psbt.UnsignedTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,8 +28,8 @@ class LoadingMempoolTest extends SeedWalletFixture {
         deposit(1_000_000);
         OutPoint coin = get(wallet.utxos()).getFirst().output().outPoint();
         Psbt psbt = Psbt.of(new UnsignedTransaction(2, List.of(new UnsignedTransaction.Input(coin, -3)),
-                List.of(new ChainTransaction.Output(400_000, FUNDING),
-                        new ChainTransaction.Output(599_000, get(wallet.closingScript()))), 0));
+                List.of(new TransactionOutput(400_000, FUNDING),
+                        new TransactionOutput(599_000, get(wallet.closingScript()))), 0));
         paid = get(wallet.signFeeInputs(psbt.toSign(List.of(0)), Optional.empty()));
         regtest.submit(paid);
         balance(0, 599_000, 0);

@@ -16,6 +16,7 @@ import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.AfterEach;
@@ -56,13 +57,13 @@ class TransactionLogTest {
         return Hashes.sha256(new byte[] {(byte) n});
     }
 
-    private static ChainTransaction tx(int n, OutPoint spent, ChainTransaction.Output... outputs) {
+    private static ChainTransaction tx(int n, OutPoint spent, TransactionOutput... outputs) {
         return new ChainTransaction(hash(n), 2, List.of(new ChainTransaction.Input(spent, 0, List.of())),
                 Stream.of(outputs).toList(), 0, Bytes.wrap(new byte[] {(byte) n}));
     }
 
-    private static ChainTransaction.Output pay(long sat, Bytes script) {
-        return new ChainTransaction.Output(sat, script);
+    private static TransactionOutput pay(long sat, Bytes script) {
+        return new TransactionOutput(sat, script);
     }
 
     private void mine(int height, ChainTransaction... transactions) {
@@ -107,9 +108,9 @@ class TransactionLogTest {
     @Test
     void aPaymentStaysAsItWasListedThoughItIsSeenAgainWithoutItsCoin() throws Exception {
         ChainTransaction deposit = tx(1, STRANGE,
-                new ChainTransaction.Output(500_000, keys.takeNext(WalletKeys.Branch.EXTERNAL)));
-        ChainTransaction payment = tx(2, deposit.outPoint(0), new ChainTransaction.Output(300_000, FOREIGN),
-                new ChainTransaction.Output(199_000, keys.takeNext(WalletKeys.Branch.INTERNAL)));
+                new TransactionOutput(500_000, keys.takeNext(WalletKeys.Branch.EXTERNAL)));
+        ChainTransaction payment = tx(2, deposit.outPoint(0), new TransactionOutput(300_000, FOREIGN),
+                new TransactionOutput(199_000, keys.takeNext(WalletKeys.Branch.INTERNAL)));
         ledger.unconfirmed(deposit);
         ledger.unconfirmed(payment);
         ledger.thrownOut(deposit.txid());

@@ -26,6 +26,7 @@ import lnhub.persistence.tables.Schema;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
@@ -286,7 +287,7 @@ class WaitingCoinTest extends SeedWalletFixture {
         return regtest.transactions(regtest.generate(1, TestMoney.SCRIPT).getFirst()).stream()
                 .flatMap(tx -> ChainTransaction.parse(tx).outputs().stream())
                 .filter(output -> output.scriptPubkey().equals(FUNDING))
-                .mapToLong(ChainTransaction.Output::amountSat).sum();
+                .mapToLong(TransactionOutput::amountSat).sum();
     }
 
     private Transaction depositTwoCoins() throws Exception {

@@ -18,9 +18,10 @@ import lnhub.actors.chain.Wallet.Lease;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.psbt.Psbt;
-import lnhub.protocol.psbt.UnsignedTransaction;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Test;
 
@@ -56,7 +57,7 @@ abstract class WalletLeasesContract extends WalletContract {
 
     private FundedTransaction spending(OutPoint coin, long paidSat) throws Exception {
         Psbt psbt = Psbt.of(new UnsignedTransaction(2, List.of(new UnsignedTransaction.Input(coin, -3)),
-                List.of(new ChainTransaction.Output(paidSat, FUNDING)), 0));
+                List.of(new TransactionOutput(paidSat, FUNDING)), 0));
         return new FundedTransaction(get(wallet.signFeeInputs(psbt.toSign(List.of(0)), Optional.empty())),
                 psbt.transaction().txid(), 0, 1_000_000 - paidSat);
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import lnhub.node.bitcoind.TestMoney;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ class WalletLedgerLimitsTest {
     private static ChainTransaction tx(int n, int parent, Bytes to) {
         return new ChainTransaction(id(n), 2,
                 List.of(new ChainTransaction.Input(new OutPoint(id(parent), 0), 0, List.of())),
-                List.of(new ChainTransaction.Output(1_000, to)), 0, Bytes.EMPTY);
+                List.of(new TransactionOutput(1_000, to)), 0, Bytes.EMPTY);
     }
 
     @Test

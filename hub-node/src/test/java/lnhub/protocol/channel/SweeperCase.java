@@ -12,6 +12,7 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.sweep.MempoolTx;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -183,7 +184,7 @@ public enum SweeperCase {
 
         private OutPoint htlc(long amountSat) {
             ChainTransaction commitment = chained.spender().orElseThrow();
-            return commitment.outPoint(commitment.outputs().stream().map(ChainTransaction.Output::amountSat).toList()
+            return commitment.outPoint(commitment.outputs().stream().map(TransactionOutput::amountSat).toList()
                     .indexOf(amountSat));
         }
 

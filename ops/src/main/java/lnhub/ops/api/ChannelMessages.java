@@ -68,7 +68,7 @@ final class ChannelMessages {
                 .setInitiator(channel.initiator()).setChanStatusFlags("ChanStatusDefault")
                 .setLocalChanReserveSat(channel.local().reserveSat())
                 .setRemoteChanReserveSat(channel.remote().reserveSat())
-                .setStaticRemoteKey(channel.format() == CommitmentFormat.STATIC_REMOTE_KEY)
+                .setStaticRemoteKey(channel.format() instanceof CommitmentFormat.StaticRemoteKey)
                 .setCommitmentType(commitmentType(channel.format()))
                 .setLifetime(channel.lifetime().toSeconds()).setUptime(channel.uptime().toSeconds())
                 .setPushAmountSat(channel.pushedMsat() / 1000)
@@ -81,8 +81,8 @@ final class ChannelMessages {
 
     static CommitmentType commitmentType(CommitmentFormat format) {
         return switch (format) {
-            case STATIC_REMOTE_KEY -> CommitmentType.STATIC_REMOTE_KEY;
-            case ANCHORS -> CommitmentType.ANCHORS;
+            case CommitmentFormat.StaticRemoteKey _ -> CommitmentType.STATIC_REMOTE_KEY;
+            case CommitmentFormat.Anchors _ -> CommitmentType.ANCHORS;
         };
     }
 

@@ -15,7 +15,7 @@ import lnhub.ops.walletrpc.PsbtCoinSelect;
 import lnhub.ops.walletrpc.SendOutputsRequest;
 import lnhub.ops.walletrpc.TxTemplate;
 import lnhub.ops.walletrpc.UtxoLease;
-import lnhub.protocol.claims.ChainTransaction.Output;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -55,7 +55,7 @@ final class PsbtMessages {
         if (request.getOutputsCount() == 0) {
             throw Requests.invalid("must specify at least one output to create");
         }
-        return new SendOutputs(request.getOutputsList().stream().map(output -> new Output(
+        return new SendOutputs(request.getOutputsList().stream().map(output -> new TransactionOutput(
                 Requests.checkSat("outputs.value", output.getValue()),
                 Bytes.wrap(output.getPkScript().toByteArray()))).toList(),
                 request.getSatPerKw() == 0 ? OptionalInt.empty() : OptionalInt.of(perKw(request.getSatPerKw())),

@@ -22,7 +22,7 @@ import lnhub.ops.walletrpc.BumpForceCloseFeeRequest;
 import lnhub.ops.walletrpc.LabelTransactionRequest;
 import lnhub.ops.walletrpc.SendOutputsRequest;
 import lnhub.ops.walletrpc.Transaction;
-import lnhub.protocol.claims.ChainTransaction.Output;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 
@@ -83,7 +83,7 @@ class TransactionServiceTest extends ApiFixture {
                 .addOutputs(TxOut.newBuilder().setValue(5).setPkScript(script)).build();
         assertThat(wallet.sendOutputs(request).getRawTx().toByteArray()).isEqualTo(FakeTransactions.SENT.toArray());
         assertThat(node.last(SendOutputs.class)).isEqualTo(new SendOutputs(
-                List.of(new Output(5, Bytes.wrap(script.toByteArray()))), OptionalInt.of(500), 1));
+                List.of(new TransactionOutput(5, Bytes.wrap(script.toByteArray()))), OptionalInt.of(500), 1));
         wallet.sendOutputs(request.toBuilder().clearSatPerKw().setMinConfs(3).build());
         assertThat(node.last(SendOutputs.class).feeratePerKw()).isEmpty();
         assertThat(node.last(SendOutputs.class).leastConfirmations()).isEqualTo(3);

@@ -4,27 +4,27 @@ import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
-import java.util.EnumMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
-/** An enum by declared numbers, so that reordering or renaming its constants changes nothing on disk. */
-final class EnumForm<E extends Enum<E>> extends Serializer<E> implements Form<E> {
+/** Constants by declared numbers, so that reordering or renaming them changes nothing on disk. */
+final class EnumForm<E> extends Serializer<E> implements Form<E> {
     private final int id;
     private final Class<E> type;
     private final Map<E, Integer> numbers;
     private final Map<Integer, E> constants = new TreeMap<>();
     private final Map<E, Since> added;
 
-    EnumForm(int id, Class<E> type, ToIntFunction<E> number) {
+    EnumForm(int id, Class<E> type, List<E> all, ToIntFunction<E> number) {
         super(false, true);
         this.id = id;
         this.type = type;
-        this.numbers = new EnumMap<>(type);
-        this.added = new EnumMap<>(type);
-        for (E constant : type.getEnumConstants()) {
+        this.numbers = new IdentityHashMap<>();
+        this.added = new IdentityHashMap<>();
+        for (E constant : all) {
             int stored = number.applyAsInt(constant);
             E other = constants.put(stored, constant);
             if (other != null || stored < 0) {
@@ -35,12 +35,16 @@ final class EnumForm<E extends Enum<E>> extends Serializer<E> implements Form<E>
         }
     }
 
-    void since(Since first, Enum<?> constant) {
+    void since(Since first, Object constant) {
         added.put(type.cast(constant), first);
     }
 
     private Since since(E constant) {
         return added.getOrDefault(constant, Since.ALWAYS);
+    }
+
+    List<E> all() {
+        return List.copyOf(constants.values());
     }
 
     /** The numbers that are written now. */

@@ -60,11 +60,11 @@ public final class KryoCodec {
 
     /** @throws StoredFormatException when a class is not registered, a component is null, or it exceeds the limit */
     public byte[] encode(Object value) {
-        registry.entry(value.getClass());
+        Class<?> type = registry.entry(value.getClass()).type();
         Worker worker = workers.obtain();
         Output output = worker.output();
         try {
-            worker.kryo().writeClassAndObject(output, value);
+            worker.kryo().writeObject(output, value, worker.kryo().writeClass(output, type).getSerializer());
             return output.toBytes();
         } catch (KryoException e) {
             throw new StoredFormatException(value.getClass().getName() + " cannot be stored in " + maxBytes

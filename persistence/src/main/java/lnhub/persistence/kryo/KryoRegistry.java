@@ -101,11 +101,16 @@ public final class KryoRegistry {
         return List.copyOf(entries);
     }
 
+    /** The values of a class that is stored by numbers, as an enum is; none for any other. */
+    public List<?> constants(Class<?> type) {
+        return forms.get(type) instanceof EnumForm<?> numbered ? numbered.all() : List.of();
+    }
+
     /** @throws StoredFormatException when the class is not registered */
     public Entry entry(Class<?> type) {
         Entry entry = byType.get(type);
-        if (entry == null && type.getSuperclass() != null && type.getSuperclass().isEnum()) {
-            entry = byType.get(type.getSuperclass());
+        if (entry == null) {
+            entry = entries.stream().filter(known -> known.type().isAssignableFrom(type)).findFirst().orElse(null);
         }
         if (entry == null) {
             throw new StoredFormatException(type.getName() + " is not registered");
@@ -201,9 +206,14 @@ public final class KryoRegistry {
         }
 
         /** A constant of a registered enum came with this cluster version. Until that is committed it is refused. */
-        public Builder since(int version, Enum<?> constant) {
-            if (!(forms.get(constant.getDeclaringClass()) instanceof EnumForm<?> form)) {
-                throw new IllegalArgumentException(constant.getDeclaringClass().getName() + " is not registered yet");
+        public <E extends Enum<E>> Builder since(int version, E constant) {
+            return constantSince(version, constant.getDeclaringClass(), constant);
+        }
+
+        /** The same for one of {@link #constants}. */
+        public <E> Builder constantSince(int version, Class<E> type, E constant) {
+            if (!(forms.get(type) instanceof EnumForm<?> form)) {
+                throw new IllegalArgumentException(type.getName() + " is not registered yet");
             }
             form.since(new Since(version, clusterVersion), constant);
             return this;
@@ -218,7 +228,12 @@ public final class KryoRegistry {
 
         /** An enum; let {@code number} be an exhaustive switch, so that a new constant does not compile without one. */
         public <E extends Enum<E>> Builder enumeration(int id, Class<E> type, ToIntFunction<E> number) {
-            return put(id, type, new EnumForm<>(id, type, number));
+            return constants(id, type, List.of(type.getEnumConstants()), number);
+        }
+
+        /** The same for a sealed interface whose classes have one instance each. */
+        public <E> Builder constants(int id, Class<E> type, List<E> all, ToIntFunction<E> number) {
+            return put(id, type, new EnumForm<>(id, type, all, number));
         }
 
         /** Package-private: only this package makes forms whose bytes carry no version. */

@@ -162,7 +162,7 @@ public final class GoldenFiles {
     }
 
     private void checkShape(KryoRegistry.Entry entry, String stored) {
-        if (entry.type().isEnum()) {
+        if (!registry.constants(entry.type()).isEmpty()) {
             List<String> constants = List.of(inner(stored).split(", "));
             assertThat(inner(entry.shape()).split(", ")).as("numbers of " + entry.type()).containsAll(constants);
         } else {

@@ -66,6 +66,8 @@ public final class Samples {
             case Class<?> c when makers.containsKey(c) -> makers.get(c).apply(random);
             case Class<?> c when c.isRecord() -> composed(c);
             case Class<?> c when c.isEnum() -> c.getEnumConstants()[random.nextInt(c.getEnumConstants().length)];
+            case Class<?> c when !registry.constants(c).isEmpty() ->
+                    registry.constants(c).get(random.nextInt(registry.constants(c).size()));
             case Class<?> c when c.isInterface() || c == Object.class -> of(implementation(c));
             case Class<?> c -> plain(c);
             case TypeVariable<?> variable -> of(variable.getBounds()[0]);

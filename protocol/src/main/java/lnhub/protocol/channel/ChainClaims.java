@@ -30,6 +30,7 @@ import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentHtlc;
 import lnhub.protocol.transactions.HtlcTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -186,9 +187,9 @@ final class ChainClaims {
         return created;
     }
 
-    private static ChainTransaction.Output output(ChainFacts.Taken taken) {
+    private static TransactionOutput output(ChainFacts.Taken taken) {
         ChainFacts.Created created = taken.created().orElseThrow();
-        return new ChainTransaction.Output(created.amountSat(), created.scriptPubkey());
+        return new TransactionOutput(created.amountSat(), created.scriptPubkey());
     }
 
     /** Everything that is or was ours to claim, taken or not. */
@@ -232,7 +233,7 @@ final class ChainClaims {
             case FundingSpend.PeersFuture lost -> Optional.empty();
             // A close that we have forgotten has no output that could be an HTLC.
             case FundingSpend.Unknown lost -> transaction.outputs().stream()
-                    .anyMatch(ChainTransaction.Output::mayBeP2wsh) ? Optional.empty() : Optional.of(List.of());
+                    .anyMatch(TransactionOutput::mayBeP2wsh) ? Optional.empty() : Optional.of(List.of());
             case FundingSpend.Ours ours -> Optional.of(offered.getOrDefault(htlc.id(), List.of()));
             case FundingSpend.Peers peers -> Optional.of(offered.getOrDefault(htlc.id(), List.of()));
             case FundingSpend.MutualClose close -> Optional.of(List.of());

@@ -10,6 +10,7 @@ import lnhub.protocol.claims.ChildTransaction;
 import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.ClosingTransaction;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReestablish;
@@ -170,12 +171,12 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
 
     private long feeSat(ChainTransaction close) {
         return funded.params().capacitySat()
-                - close.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
+                - close.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
     }
 
     private ClaimRequest.Unconfirmed unconfirmed(ChainTransaction close) {
         int weight = ClosingTransaction.weight(close.outputs().stream()
-                .map(ChainTransaction.Output::scriptPubkey).toArray(Bytes[]::new));
+                .map(TransactionOutput::scriptPubkey).toArray(Bytes[]::new));
         return new ClaimRequest.Unconfirmed(weight, feeSat(close));
     }
 

@@ -44,7 +44,7 @@ public final class CommitmentFeerate {
     /** Enough for a mempool like ours, and no more than needed. */
     static int wanted(CommitmentFormat format, Context context) {
         int needed = needed(format, context);
-        return format == CommitmentFormat.ANCHORS
+        return format.allowsCpfp()
                 ? Math.max(Math.min(context.feeratePerKw(), HIGHEST_WITH_ANCHORS), needed) : needed;
     }
 
@@ -63,7 +63,7 @@ public final class CommitmentFeerate {
      * many times the minimum is none to pay for in advance.
      */
     private static int needed(CommitmentFormat format, Context context) {
-        if (format == CommitmentFormat.ANCHORS) {
+        if (format.allowsCpfp()) {
             long credible = context.feerates().mempoolMinimum() * CREDIBLE_PERCENT / 100;
             return (int) Math.min(withinAWeek(context), Math.max(HIGHEST_WITH_ANCHORS, credible));
         }
@@ -113,7 +113,7 @@ public final class CommitmentFeerate {
     private static int highestPayable(Commitments commitments, int wanted, int needed, ChannelPolicy policy) {
         int withRoom = payable(commitments, wanted, ROOM_HTLCS, policy);
         int without = payable(commitments, needed, 0, policy);
-        boolean helps = withMargin(without) >= needed || !commitments.params().format().hasAnchors();
+        boolean helps = withMargin(without) >= needed || !commitments.params().format().allowsCpfp();
         return helps ? Math.max(withRoom, without) : withRoom;
     }
 

@@ -18,6 +18,7 @@ import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -73,7 +74,7 @@ final class Enforcement {
         if (index >= transaction.outputs().size()) {
             return Optional.empty();
         }
-        ChainTransaction.Output output = transaction.outputs().get(index);
+        TransactionOutput output = transaction.outputs().get(index);
         return !output.mayBeP2wsh() ? Optional.empty()
                 : Optional.of(new ChainFacts.Created(index, output.amountSat(), output.scriptPubkey()));
     }

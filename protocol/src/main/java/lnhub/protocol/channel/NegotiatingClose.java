@@ -12,6 +12,7 @@ import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.ClosingTransaction;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelReady;
@@ -148,7 +149,7 @@ public record NegotiatingClose(Funded funded) implements Live {
     Decision again(ChainTransaction agreed, Link link, Context context) {
         long leftSat = agreed.outputs().stream()
                 .filter(output -> output.scriptPubkey().equals(funded.localShutdown().orElseThrow()))
-                .mapToLong(ChainTransaction.Output::amountSat).max().orElse(0);
+                .mapToLong(TransactionOutput::amountSat).max().orElse(0);
         long mostSat = Math.min(highestSat(context), Math.max(relayingSat(context), balanceSat(true) - leftSat));
         return offer(link.closingFees().stillWantedSat(context.blockHeight()), mostSat, link, context);
     }

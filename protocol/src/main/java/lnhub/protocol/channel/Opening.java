@@ -86,8 +86,16 @@ final class Opening {
     /** The basic channel_type of this format. */
     static Features channelType(CommitmentFormat format) {
         return switch (format) {
-            case STATIC_REMOTE_KEY -> Features.of(Features.STATIC_REMOTEKEY);
-            case ANCHORS -> Features.of(Features.STATIC_REMOTEKEY, Features.ANCHORS);
+            case CommitmentFormat.StaticRemoteKey _ -> Features.of(Features.STATIC_REMOTEKEY);
+            case CommitmentFormat.Anchors _ -> Features.of(Features.STATIC_REMOTEKEY, Features.ANCHORS);
+        };
+    }
+
+    /** The name of the feature that this format needs and the connection lacks, if any. */
+    static Optional<String> missingFeature(CommitmentFormat format, Command.PeerFeatures features) {
+        return switch (format) {
+            case CommitmentFormat.StaticRemoteKey _ -> Optional.empty();
+            case CommitmentFormat.Anchors _ -> Optional.of("option_anchors").filter(_ -> !features.anchors());
         };
     }
 
@@ -99,7 +107,7 @@ final class Opening {
     /** @param variations that it has beside the bits of its format */
     static CommitmentFormat format(Optional<Features> channelType, Features variations) {
         Features type = channelType.orElseThrow(() -> Violation.warn("channel_type is missing"));
-        for (CommitmentFormat format : CommitmentFormat.values()) {
+        for (CommitmentFormat format : CommitmentFormat.ALL) {
             if (channelType(format).or(variations).equals(type)) {
                 return format;
             }

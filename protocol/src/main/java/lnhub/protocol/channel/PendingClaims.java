@@ -7,6 +7,7 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 
 /**
  * Tells what a channel on chain has still to take, and what each output waits for. Deadlines and budgets are those of
@@ -65,7 +66,7 @@ public final class PendingClaims {
         OutPoint funding = state.funded().params().funding();
         Optional<Integer> deadline = deadline(HtlcStakes.of(state, context).commitmentDeadline());
         boolean inMempool = !mempool.lacks(close.txid(), funding);
-        boolean lacksChild = state.funded().params().format().hasAnchors() && deadline.filter(due ->
+        boolean lacksChild = state.funded().params().format().allowsCpfp() && deadline.filter(due ->
                 close.feeratePerKw() < context.feerates().feerateWithin(Math.max(1, due - context.blockHeight() - 1)))
                 .isPresent();
         Optional<PublishedClaim> published = waiting.stream().reduce((_, later) -> later)
@@ -85,7 +86,7 @@ public final class PendingClaims {
 
     private PublishedClaim asClaim(ChainTransaction close) {
         long feeSat = state.funded().params().capacitySat()
-                - close.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
+                - close.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
         long strippedBytes = FUNDING_SPEND_BYTES
                 + close.outputs().stream().mapToLong(output -> OUTPUT_BYTES + output.scriptPubkey().length()).sum();
         // The fee was rounded down (BOLT 3, "Fee Calculation"); the weight is that of BIP 141.

@@ -100,8 +100,9 @@ public record Unfunded() implements ChannelState {
         if (open.pushMsat() < 0 || open.pushMsat() > open.fundingSat() * 1000) {
             return gone(link, "the amount pushed must be between 0 and the channel's capacity");
         }
-        if (open.format() == CommitmentFormat.ANCHORS && !features.anchors()) {
-            return gone(link, "the peer does not support option_anchors");
+        Optional<String> missing = Opening.missingFeature(open.format(), features);
+        if (missing.isPresent()) {
+            return gone(link, "the peer does not support " + missing.get());
         }
         if (open.aliasOnly() && !link.has(Features.SCID_ALIAS)) {
             return gone(link, "the peer does not support option_scid_alias");

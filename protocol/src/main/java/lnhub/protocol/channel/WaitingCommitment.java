@@ -17,6 +17,7 @@ import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.sweep.SweepPromise;
 import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.transactions.Commitment;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -30,7 +31,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
     private static final int BALANCE_SHARE = 20;
     /** For so many blocks only the commitment in the mempool is paid for, unless an HTLC is due. */
     private static final int PATIENCE = 3;
-    /** Outputs of a commitment that are no HTLCs; with anchors there are twice as many. */
+    /** The outputs to_local and to_remote. */
     private static final int BALANCES = 2;
 
     /**
@@ -74,7 +75,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
         ChainTransaction parsed = ChainTransaction.parse(transaction);
         FundedChannel channel = ChainClaims.channel(params);
         Optional<Claim> anchor = !parsed.txid().equals(commitment.txid()) ? Optional.empty()
-                : params.format().hasAnchors() || ours ? AnchorClaim.of(channel, commitment, ours)
+                : params.format().allowsCpfp() || ours ? AnchorClaim.of(channel, commitment, ours)
                 : AnchorClaim.substitute(channel, parsed, Optional.empty());
         return anchor.map(claim -> new WaitingCommitment(claim, transaction,
                 params.format().commitmentWeight(commitment.htlcTransactions().size()), commitment.feeSat(), ours, 0));
@@ -88,8 +89,11 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
         ChannelParams params = state.funded().params();
         FundedChannel channel = ChainClaims.channel(params);
         ChainTransaction parsed = ChainTransaction.parse(transaction);
-        long outputsSat = parsed.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
-        int htlcs = parsed.outputs().size() - (params.format().hasAnchors() ? 2 * BALANCES : BALANCES);
+        long outputsSat = parsed.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
+        int htlcs = parsed.outputs().size() - BALANCES - switch (params.format().anchorOutputs()) {
+            case NONE -> 0;
+            case ONE_PER_SIDE -> 2;
+        };
         long eachSat = (long) params.format().htlcTxWeight(false) * context.feerates().feerateWithin(1) / 1000;
         long takenSat = parsed.outputs().stream().mapToLong(output -> Math.max(0, output.amountSat() - eachSat)).sum();
         return AnchorClaim.of(channel, parsed).or(() -> AnchorClaim.substitute(channel, parsed, Optional.of(kind)))

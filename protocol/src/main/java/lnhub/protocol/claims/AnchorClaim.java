@@ -7,6 +7,7 @@ import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentScripts;
 import lnhub.protocol.transactions.Op;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.transactions.Trimming;
 import lnhub.protocol.units.Bytes;
 
@@ -32,7 +33,7 @@ public final class AnchorClaim {
     /** The same of a commitment that only the chain shows. */
     public static Optional<Claim> of(FundedChannel channel, ChainTransaction commitment) {
         Bytes script = Op.p2wsh(CommitmentScripts.anchor(channel.ours().funding()));
-        int index = commitment.outputs().stream().map(ChainTransaction.Output::scriptPubkey).toList().indexOf(script);
+        int index = commitment.outputs().stream().map(TransactionOutput::scriptPubkey).toList().indexOf(script);
         return index < 0 ? Optional.empty() : Optional.of(of(channel, commitment.outPoint(index)));
     }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -15,7 +16,8 @@ import lnhub.protocol.units.Bytes32;
  * @param lockTime the 32 bits of nLockTime
  * @param raw all of it, as it was read
  */
-public record ChainTransaction(Bytes32 txid, int version, List<Input> inputs, List<Output> outputs, int lockTime,
+public record ChainTransaction(Bytes32 txid, int version, List<Input> inputs, List<TransactionOutput> outputs,
+        int lockTime,
         Bytes raw) {
     /** A block weighs at most 4,000,000, so no confirmed transaction has more bytes (BIP 141). */
     public static final int MAX_SIZE = 4_000_000;
@@ -29,17 +31,6 @@ public record ChainTransaction(Bytes32 txid, int version, List<Input> inputs, Li
     public record Input(OutPoint outPoint, int sequence, List<Bytes> witness) {
         public Input {
             witness = witness instanceof TransactionReader.Witness ? witness : List.copyOf(witness);
-        }
-    }
-
-    /** What is paid. */
-    public record Output(long amountSat, Bytes scriptPubkey) {
-        /** OP_0 and 32 bytes. */
-        private static final int P2WSH_SIZE = 34;
-
-        /** As each HTLC output is, and what an HTLC transaction pays to (BOLT 3). */
-        public boolean mayBeP2wsh() {
-            return scriptPubkey.length() == P2WSH_SIZE;
         }
     }
 
@@ -68,12 +59,11 @@ public record ChainTransaction(Bytes32 txid, int version, List<Input> inputs, Li
         return OptionalInt.empty();
     }
 
-    /** As if it had version 2 and no input scripts, like all that we sign. */
-    TransactionForm form() {
-        return new TransactionForm(
-                inputs.stream().map(input -> new TransactionForm.Input(input.outPoint, input.sequence)).toList(),
-                outputs.stream().map(paid -> new TransactionOutput(paid.amountSat, paid.scriptPubkey)).toList(),
-                lockTime);
+    /** What was signed. */
+    public UnsignedTransaction unsigned() {
+        return new UnsignedTransaction(version,
+                inputs.stream().map(input -> new UnsignedTransaction.Input(input.outPoint, input.sequence)).toList(),
+                outputs, lockTime);
     }
 
     /** Whether it spends nothing but creates a block's reward, which matures only after 100 blocks. */

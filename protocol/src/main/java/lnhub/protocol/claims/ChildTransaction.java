@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -47,13 +48,14 @@ public final class ChildTransaction {
     /** Of the largest output to the script, or -1: a peer can have a crumb of its own paid there too. */
     private static int index(ChainTransaction parent, Bytes script) {
         return parent.outputs().stream().filter(output -> output.scriptPubkey().equals(script))
-                .max(Comparator.comparingLong(ChainTransaction.Output::amountSat))
+                .max(Comparator.comparingLong(TransactionOutput::amountSat))
                 .map(parent.outputs()::indexOf).orElse(-1);
     }
 
     private static long weight(int inputs, Bytes script) {
-        return TransactionForm.overheadWeight(inputs, 1) + inputs * (Claim.INPUT_WEIGHT + FeeInput.P2WPKH_WITNESS_SIZE)
-                + TransactionForm.outputWeight(script);
+        return UnsignedTransaction.overheadWeight(inputs, 1)
+                + inputs * (Claim.INPUT_WEIGHT + FeeInput.P2WPKH_WITNESS_SIZE)
+                + UnsignedTransaction.outputWeight(script);
     }
 
     /** The same for a certain output, which is to a P2WPKH of the wallet, and a fee of at most {@code mostSat}. */
@@ -69,18 +71,18 @@ public final class ChildTransaction {
             return Optional.empty();
         }
         Bytes script = parent.outputs().get(indexes.getFirst()).scriptPubkey();
-        List<TransactionForm.Input> inputs = new ArrayList<>();
+        List<UnsignedTransaction.Input> inputs = new ArrayList<>();
         long amountSat = 0;
         for (int index : indexes) {
-            inputs.add(new TransactionForm.Input(parent.outPoint(index), Claim.REPLACEABLE));
+            inputs.add(new UnsignedTransaction.Input(parent.outPoint(index), Claim.REPLACEABLE));
             amountSat += parent.outputs().get(index).amountSat();
             long weight = weight(inputs.size(), script);
             long feeSat = Math.max(feeratePerKw * (unconfirmed.weight() + weight) / 1000 - unconfirmed.feeSat(),
                     ClaimTransaction.INCREMENTAL_FEERATE_PER_KW * weight / 1000 + 1);
             long restSat = amountSat - feeSat;
             if (feeSat <= mostSat && restSat >= ShutdownScript.dustThresholdSat(script)) {
-                return Optional.of(
-                        new TransactionForm(inputs, List.of(new TransactionOutput(restSat, script)), 0).unsigned());
+                return Optional.of(new UnsignedTransaction(UnsignedTransaction.DEFAULT_VERSION, inputs,
+                        List.of(new TransactionOutput(restSat, script)), 0).encode());
             }
         }
         return Optional.empty();

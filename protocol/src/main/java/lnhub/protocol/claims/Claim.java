@@ -3,6 +3,7 @@ package lnhub.protocol.claims;
 import java.util.Optional;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -25,8 +26,6 @@ public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCo
     public static final long NO_DEADLINE = Long.MAX_VALUE;
     /** No relative lock, nLockTime in force, replaceable (BIP 125). */
     public static final int REPLACEABLE = 0xFFFFFFFD;
-    /** SIGHASH_ALL. */
-    public static final int SIGHASH_TYPE = 1;
 
     /** Outpoint, empty script and sequence of an input. */
     static final int INPUT_WEIGHT = 4 * (36 + 1 + 4);
@@ -61,7 +60,7 @@ public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCo
      */
     public record SecondStage(TransactionOutput output, boolean alone) {
         int weight() {
-            return TransactionForm.outputWeight(output.scriptPubkey());
+            return UnsignedTransaction.outputWeight(output.scriptPubkey());
         }
     }
 

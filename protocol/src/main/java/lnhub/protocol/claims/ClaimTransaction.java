@@ -7,6 +7,7 @@ import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.DerSignature;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -21,22 +22,26 @@ public final class ClaimTransaction implements ClaimResult {
     public static final long INCREMENTAL_FEERATE_PER_KW = 250;
 
     private final ClaimRequest request;
-    private final TransactionForm form;
+    private final UnsignedTransaction transaction;
+    private final UnsignedTransaction.SighashCache sighashes;
     private final int weight;
     private final long feeSat;
 
     private ClaimTransaction(ClaimRequest request, List<TransactionOutput> outputs, int weight, long feeSat) {
         this.request = request;
-        this.form = new TransactionForm(inputs(request), outputs, lockTime(request));
+        this.transaction = new UnsignedTransaction(UnsignedTransaction.DEFAULT_VERSION, inputs(request), outputs,
+                lockTime(request));
+        this.sighashes = transaction.sighashAll();
         this.weight = weight;
         this.feeSat = feeSat;
     }
 
-    private static List<TransactionForm.Input> inputs(ClaimRequest request) {
-        List<TransactionForm.Input> inputs = new ArrayList<>();
-        request.claims().forEach(claim -> inputs.add(new TransactionForm.Input(claim.outPoint(), claim.sequence())));
+    private static List<UnsignedTransaction.Input> inputs(ClaimRequest request) {
+        List<UnsignedTransaction.Input> inputs = new ArrayList<>();
+        request.claims().forEach(claim ->
+                inputs.add(new UnsignedTransaction.Input(claim.outPoint(), claim.sequence())));
         request.feeInputs().forEach(coin ->
-                inputs.add(new TransactionForm.Input(coin.outPoint(), Claim.REPLACEABLE)));
+                inputs.add(new UnsignedTransaction.Input(coin.outPoint(), Claim.REPLACEABLE)));
         return inputs;
     }
 
@@ -122,7 +127,7 @@ public final class ClaimTransaction implements ClaimResult {
 
     private static int weight(ClaimRequest request, List<TransactionOutput> outputs) {
         int inputs = request.claims().size() + request.feeInputs().size();
-        int weight = TransactionForm.overheadWeight(inputs, outputs.size());
+        int weight = UnsignedTransaction.overheadWeight(inputs, outputs.size());
         for (Claim claim : request.claims()) {
             weight += Claim.INPUT_WEIGHT + claim.witness().maxSize();
         }
@@ -130,7 +135,7 @@ public final class ClaimTransaction implements ClaimResult {
             weight += coin.weight();
         }
         for (TransactionOutput output : outputs) {
-            weight += TransactionForm.outputWeight(output.scriptPubkey());
+            weight += UnsignedTransaction.outputWeight(output.scriptPubkey());
         }
         return weight;
     }
@@ -156,7 +161,7 @@ public final class ClaimTransaction implements ClaimResult {
     /** What a signature of a claim's input signs (SIGHASH_ALL). @param index into {@link #claims} */
     public Bytes32 sighash(int index) {
         Claim claim = request.claims().get(index);
-        return form.sighash(index, claim.scriptCode(), claim.amountSat());
+        return sighashes.sighash(index, claim.scriptCode(), claim.amountSat());
     }
 
     /**
@@ -168,15 +173,16 @@ public final class ClaimTransaction implements ClaimResult {
         for (int index = 0; index < request.claims().size(); index++) {
             Claim claim = request.claims().get(index);
             Signature signature = signer.sign(sighash(index), claim.key());
-            witnesses.add(claim.witness().stack(Bytes.wrap(DerSignature.encode(signature, Claim.SIGHASH_TYPE))));
+            witnesses.add(claim.witness()
+                    .stack(Bytes.wrap(DerSignature.encode(signature, UnsignedTransaction.SIGHASH_ALL))));
         }
         request.feeInputs().forEach(coin -> witnesses.add(List.of()));
-        return form.signed(witnesses);
+        return transaction.signed(witnesses);
     }
 
     /** In internal byte order; known before it is signed. */
     public Bytes32 txid() {
-        return form.txid();
+        return transaction.txid();
     }
 
     public List<Claim> claims() {
@@ -184,12 +190,12 @@ public final class ClaimTransaction implements ClaimResult {
     }
 
     public List<TransactionOutput> outputs() {
-        return form.outputs();
+        return transaction.outputs();
     }
 
     /** The height that nLockTime is. */
     public long lockTime() {
-        return form.lockTime();
+        return transaction.lockTime();
     }
 
     /** With signatures of the greatest length; the signed transaction weighs at most this. */

@@ -57,6 +57,6 @@ public record FundedChannel(CommitmentParams local, CommitmentParams remote, Bas
 
     /** The scriptPubKey of to_remote, whose key option_static_remotekey keeps the same in every commitment. */
     Bytes toRemote(PublicKey payment) {
-        return format().hasAnchors() ? Op.p2wsh(CommitmentScripts.toOther(payment)) : Op.p2wpkh(payment);
+        return format().outputCsv() > 0 ? Op.p2wsh(CommitmentScripts.toOther(payment)) : Op.p2wpkh(payment);
     }
 }

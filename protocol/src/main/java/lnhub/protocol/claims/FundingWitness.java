@@ -5,7 +5,6 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.transactions.DerSignature;
 import lnhub.protocol.transactions.FundingScript;
-import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -21,22 +20,18 @@ public final class FundingWitness {
     private FundingWitness() {
     }
 
-    /** All that we sign with a funding key has version 2 and one input, and is signed as a whole. */
+    /** Every spend of it that we sign has one input, and is signed as a whole. */
     public static boolean hasOurSignature(ChainTransaction spend, PublicKey ours, PublicKey theirs, long capacitySat) {
         List<Bytes> witness = spend.inputs().getFirst().witness();
         Bytes script = FundingScript.witnessScript(ours, theirs);
-        if (spend.version() != 2 || spend.inputs().size() != 1 || witness.size() != ITEMS
+        if (spend.inputs().size() != 1 || witness.size() != ITEMS
                 || !witness.getLast().equals(script)
-                || !witness.stream().allMatch(item -> item.length() <= LONGEST_SIGNATURE)
-                || spend.outputs().stream().anyMatch(FundingWitness::isTooLong)) {
+                || !witness.stream().allMatch(item -> item.length() <= LONGEST_SIGNATURE)) {
             return false;
         }
         // A miner may take the other s.
         return DerSignature.decode(witness.get(ours.compareTo(theirs) <= 0 ? 1 : 2)).filter(signature ->
-                Secp256k1.verify(spend.form().sighash(0, script, capacitySat), signature.withLowS(), ours)).isPresent();
-    }
-
-    private static boolean isTooLong(ChainTransaction.Output output) {
-        return output.scriptPubkey().length() > TransactionOutput.MAX_SCRIPT_SIZE;
+                Secp256k1.verify(spend.unsigned().sighashAll().sighash(0, script, capacitySat), signature.withLowS(),
+                ours)).isPresent();
     }
 }

@@ -2,6 +2,7 @@ package lnhub.protocol.claims;
 
 import java.util.ArrayList;
 import java.util.List;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -29,10 +30,10 @@ public record InputWitness(List<Bytes> before, List<Bytes> after) {
     int maxSize() {
         int size = 1 + 1 + MAX_SIGNATURE_SIZE;
         for (Bytes item : before) {
-            size += TransactionForm.compactSizeLength(item.length()) + item.length();
+            size += UnsignedTransaction.fieldSize(item);
         }
         for (Bytes item : after) {
-            size += TransactionForm.compactSizeLength(item.length()) + item.length();
+            size += UnsignedTransaction.fieldSize(item);
         }
         return size;
     }

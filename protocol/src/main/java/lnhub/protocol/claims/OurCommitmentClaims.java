@@ -60,7 +60,7 @@ public final class OurCommitmentClaims {
         for (int i = 0; i < htlcs.size(); i++) {
             HtlcTransaction htlc = htlcs.get(i);
             Bytes signature = Bytes.wrap(
-                    DerSignature.encode(peerSignatures.get(i), channel.format().otherHtlcSighashType()));
+                    DerSignature.encode(peerSignatures.get(i), channel.format().htlcSighashType()));
             htlc(commitment, htlc, signature, outputs, preimages).ifPresent(claims::add);
         }
         return claims;
@@ -80,7 +80,7 @@ public final class OurCommitmentClaims {
         TransactionOutput output = new TransactionOutput(transaction.amountSat(), Op.p2wsh(toLocal));
         return Optional.of(outputs.secondStage(new OutPoint(commitment.txid(), transaction.outputIndex()),
                 htlc.amountMsat() / 1000, transaction.witnessScript(), preimage, htlc.cltvExpiry(), signature,
-                new SigningKey.Htlc(point), new Claim.SecondStage(output, !channel.format().hasAnchors())));
+                new SigningKey.Htlc(point), new Claim.SecondStage(output, channel.format().htlcPaysFee())));
     }
 
     /**
@@ -93,7 +93,7 @@ public final class OurCommitmentClaims {
         Bytes scriptPubkey = Op.p2wsh(toLocal);
         List<Claim> claims = new ArrayList<>();
         for (int index = 0; index < commitment.outputs().size(); index++) {
-            ChainTransaction.Output output = commitment.outputs().get(index);
+            TransactionOutput output = commitment.outputs().get(index);
             if (output.scriptPubkey().equals(scriptPubkey)) {
                 claims.add(delayed(outputs, commitment.outPoint(index), output.amountSat(),
                         outdated ? height : Claim.NO_DEADLINE));
@@ -107,7 +107,7 @@ public final class OurCommitmentClaims {
         List<Bytes> balances = List.of(Op.p2wsh(toLocal), channel.toRemote(channel.theirs().payment()));
         List<OutPoint> htlcs = new ArrayList<>();
         for (int index = 0; index < commitment.outputs().size(); index++) {
-            ChainTransaction.Output output = commitment.outputs().get(index);
+            TransactionOutput output = commitment.outputs().get(index);
             if (output.amountSat() > Trimming.ANCHOR_SAT && !balances.contains(output.scriptPubkey())) {
                 htlcs.add(commitment.outPoint(index));
             }
@@ -143,7 +143,7 @@ public final class OurCommitmentClaims {
      * @param height of the block that contains the transaction
      * @return empty when it is not ours
      */
-    public Optional<Claim> secondStage(OutPoint outPoint, ChainTransaction.Output output, long height) {
+    public Optional<Claim> secondStage(OutPoint outPoint, TransactionOutput output, long height) {
         return output.scriptPubkey().equals(Op.p2wsh(toLocal))
                 ? Optional.of(delayed(new OutputClaims(channel.format(), height), outPoint, output.amountSat(),
                         Claim.NO_DEADLINE))

@@ -9,6 +9,7 @@ import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentScripts;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -24,18 +25,13 @@ record OutputClaims(CommitmentFormat format, long height) {
         }
     }
 
-    /** With anchors every branch but revocation and the anchors' own waits for one block (1 OP_CSV). */
-    private int relativeLock() {
-        return format.hasAnchors() ? 1 : 0;
-    }
-
     private int sequence() {
-        return format.hasAnchors() ? 1 : Claim.REPLACEABLE;
+        return format.outputCsv() > 0 ? format.outputCsv() : Claim.REPLACEABLE;
     }
 
     /** The first block in which an output with the relative lock of its format can be spent. */
     long soonest() {
-        return height + relativeLock();
+        return height + format.outputCsv();
     }
 
     /** The first block that takes a transaction with this nLockTime, which must be below the block's height. */
@@ -78,7 +74,7 @@ record OutputClaims(CommitmentFormat format, long height) {
             Bytes peerSignature, SigningKey key, SecondStage stage) {
         boolean timeout = preimage.isEmpty();
         return new Claim(timeout ? Kind.HTLC_TIMEOUT : Kind.HTLC_SUCCESS, outPoint, amountSat, script,
-                format.htlcSequence(), timeout ? cltvExpiry : 0, timeout ? after(cltvExpiry) : soonest(),
+                format.outputCsv(), timeout ? cltvExpiry : 0, timeout ? after(cltvExpiry) : soonest(),
                 timeout ? soonest() : after(cltvExpiry), key,
                 new InputWitness(List.of(Bytes.EMPTY, peerSignature), List.of(preimage, script)), Optional.of(stage));
     }
@@ -88,7 +84,7 @@ record OutputClaims(CommitmentFormat format, long height) {
         Bytes ours = channel.toRemote(channel.ours().payment());
         List<Claim> claims = new ArrayList<>();
         for (int index = 0; index < transaction.outputs().size(); index++) {
-            ChainTransaction.Output output = transaction.outputs().get(index);
+            TransactionOutput output = transaction.outputs().get(index);
             if (output.scriptPubkey().equals(ours)) {
                 claims.add(toRemote(channel, transaction.outPoint(index), output.amountSat()));
             }
@@ -98,11 +94,10 @@ record OutputClaims(CommitmentFormat format, long height) {
 
     private Claim toRemote(FundedChannel channel, OutPoint outPoint, long amountSat) {
         byte[] key = channel.ours().payment().toArray();
-        boolean anchors = format.hasAnchors();
-        Bytes script = anchors
-                ? CommitmentScripts.toOther(channel.ours().payment())
+        boolean locked = format.outputCsv() > 0;
+        Bytes script = locked ? CommitmentScripts.toOther(channel.ours().payment())
                 : Bytes.fromHex("76a914" + Bytes.wrap(Hashes.hash160(key)) + "88ac");
         return new Claim(Kind.TO_REMOTE, outPoint, amountSat, script, sequence(), 0, soonest(), Claim.NO_DEADLINE,
-                new SigningKey.Payment(), InputWitness.of(anchors ? script : Bytes.wrap(key)), Optional.empty());
+                new SigningKey.Payment(), InputWitness.of(locked ? script : Bytes.wrap(key)), Optional.empty());
     }
 }

@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentKeys;
 import lnhub.protocol.transactions.CommitmentScripts;
 import lnhub.protocol.transactions.Op;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.PerCommitment;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -72,7 +74,7 @@ public final class PenaltyClaims {
         List<Integer> unexplained = new ArrayList<>();
         Map<OutPoint, Bytes> hashes = new HashMap<>();
         for (int index = 0; index < commitment.outputs().size(); index++) {
-            ChainTransaction.Output output = commitment.outputs().get(index);
+            TransactionOutput output = commitment.outputs().get(index);
             HtlcScript htlc = htlcs.get(output.scriptPubkey());
             if (output.scriptPubkey().equals(toLocalScriptPubkey)) {
                 claims.add(penaltyDelayed(outputs, commitment.outPoint(index), output.amountSat()));
@@ -102,7 +104,7 @@ public final class PenaltyClaims {
     /** Our to_remote, which is claimed already, and both anchors, which are not worth it. */
     private Set<Bytes> explained() {
         Set<Bytes> explained = new HashSet<>(Set.of(channel.toRemote(channel.ours().payment())));
-        if (channel.format().hasAnchors()) {
+        if (channel.format().anchorOutputs() == CommitmentFormat.AnchorOutputs.ONE_PER_SIDE) {
             explained.add(Op.p2wsh(CommitmentScripts.anchor(channel.ours().funding())));
             explained.add(Op.p2wsh(CommitmentScripts.anchor(channel.theirs().funding())));
         }
@@ -152,7 +154,7 @@ public final class PenaltyClaims {
      * @param height of the block that contains the transaction
      * @return empty when it is none: our own penalty
      */
-    public Optional<Claim> secondStage(OutPoint outPoint, ChainTransaction.Output output, long height) {
+    public Optional<Claim> secondStage(OutPoint outPoint, TransactionOutput output, long height) {
         return output.scriptPubkey().equals(toLocalScriptPubkey)
                 ? Optional.of(penaltyDelayed(new OutputClaims(channel.format(), height), outPoint, output.amountSat()))
                 : Optional.empty();

@@ -9,9 +9,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.ListIterator;
 import lnhub.protocol.claims.ChainTransaction.Input;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -39,7 +39,7 @@ final class TransactionReader {
         boolean segwit = skipMarker();
         int start = buffer.position();
         List<Input> inputs = inputs();
-        List<Output> outputs = outputs();
+        List<TransactionOutput> outputs = outputs();
         int end = buffer.position();
         if (segwit) {
             inputs.replaceAll(input -> new Input(input.outPoint(), input.sequence(), skipWitness()));
@@ -79,16 +79,16 @@ final class TransactionReader {
         return inputs;
     }
 
-    private List<Output> outputs() {
+    private List<TransactionOutput> outputs() {
         int count = count(MIN_OUTPUT_SIZE);
-        List<Output> outputs = new ArrayList<>(count);
+        List<TransactionOutput> outputs = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             require(8);
             long amountSat = buffer.getLong();
             if (amountSat < 0 || amountSat > MAX_MONEY_SAT) {
                 throw malformed("output " + i + " of " + amountSat + " sat");
             }
-            outputs.add(new Output(amountSat, Bytes.wrap(take(count(1)))));
+            outputs.add(new TransactionOutput(amountSat, Bytes.wrap(take(count(1)))));
         }
         return outputs;
     }

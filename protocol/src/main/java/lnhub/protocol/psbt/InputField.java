@@ -46,7 +46,7 @@ final class InputField {
             }
             case SPENT_OUTPUT -> {
                 FieldReader reader = new FieldReader(value);
-                UnsignedTransaction.output(reader);
+                TransactionFields.output(reader);
                 reader.requireEnd();
             }
             case SIGHASH_TYPE -> require(value.length() == Integer.BYTES, "a sighash type has 4 bytes");

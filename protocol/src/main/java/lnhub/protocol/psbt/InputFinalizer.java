@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.protocol.claims.ChainTransaction.Output;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -28,7 +28,7 @@ final class InputFinalizer {
     }
 
     /** @return empty when signatures are missing, or are not what the input asks for */
-    static Optional<KeyValues> complete(KeyValues input, Output spent) {
+    static Optional<KeyValues> complete(KeyValues input, TransactionOutput spent) {
         return SpentScript.objection(input, spent).isPresent() ? Optional.empty()
                 : new InputFinalizer(input).complete(spent.scriptPubkey());
     }

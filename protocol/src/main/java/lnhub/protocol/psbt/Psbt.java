@@ -6,8 +6,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -49,7 +50,7 @@ public final class Psbt {
             throw FieldReader.malformed("it does not begin as one");
         }
         KeyValues global = KeyValues.read(reader, Psbt::checkGlobal);
-        UnsignedTransaction transaction = UnsignedTransaction.parse(global.get(TRANSACTION).orElseThrow(() ->
+        UnsignedTransaction transaction = TransactionFields.parse(global.get(TRANSACTION).orElseThrow(() ->
                 FieldReader.malformed("it has no transaction: only version 0 is read")));
         List<KeyValues> inputs = new ArrayList<>();
         for (UnsignedTransaction.Input input : transaction.inputs()) {
@@ -88,12 +89,12 @@ public final class Psbt {
     }
 
     /** What an input spends, as far as this PSBT says. */
-    public Optional<Output> spent(int input) {
+    public Optional<TransactionOutput> spent(int input) {
         KeyValues said = inputs.get(input);
         int index = transaction.inputs().get(input).outPoint().index();
         return said.get(InputField.SPENT_TRANSACTION).map(raw -> ChainTransaction.parse(raw).outputs().get(index))
                 .or(() -> said.get(InputField.SPENT_OUTPUT).map(raw ->
-                        UnsignedTransaction.output(new FieldReader(raw))));
+                        TransactionFields.output(new FieldReader(raw))));
     }
 
     /** Whether it is known that a signature of this input does not change the id of the transaction. */
@@ -124,9 +125,9 @@ public final class Psbt {
         return new Psbt(transaction, global, changed, outputs);
     }
 
-    public Psbt withSpent(int input, Output output) {
+    public Psbt withSpent(int input, TransactionOutput output) {
         return withInput(input, inputs.get(input).with(InputField.SPENT_OUTPUT,
-                UnsignedTransaction.write(output, new FieldWriter()).written()));
+                TransactionFields.write(output, new FieldWriter()).written()));
     }
 
     /**
@@ -151,7 +152,7 @@ public final class Psbt {
     }
 
     /** With one input more, at the end. */
-    public Psbt spending(OutPoint outPoint, int sequence, Output output) {
+    public Psbt spending(OutPoint outPoint, int sequence, TransactionOutput output) {
         List<UnsignedTransaction.Input> spending = new ArrayList<>(transaction.inputs());
         spending.add(new UnsignedTransaction.Input(outPoint, sequence));
         List<KeyValues> said = new ArrayList<>(inputs);
@@ -161,8 +162,8 @@ public final class Psbt {
     }
 
     /** With one output more, at the end. */
-    public Psbt paying(Output output) {
-        List<Output> paying = new ArrayList<>(transaction.outputs());
+    public Psbt paying(TransactionOutput output) {
+        List<TransactionOutput> paying = new ArrayList<>(transaction.outputs());
         paying.add(output);
         List<KeyValues> said = new ArrayList<>(outputs);
         said.add(KeyValues.NONE);
@@ -172,8 +173,8 @@ public final class Psbt {
 
     /** With another amount for one of its outputs. */
     public Psbt paying(int output, long amountSat) {
-        List<Output> paying = new ArrayList<>(transaction.outputs());
-        paying.set(output, new Output(amountSat, paying.get(output).scriptPubkey()));
+        List<TransactionOutput> paying = new ArrayList<>(transaction.outputs());
+        paying.set(output, new TransactionOutput(amountSat, paying.get(output).scriptPubkey()));
         return new Psbt(new UnsignedTransaction(transaction.version(), transaction.inputs(), paying,
                 transaction.lockTime()), global, inputs, outputs);
     }

@@ -2,8 +2,8 @@ package lnhub.protocol.psbt;
 
 import java.util.Arrays;
 import java.util.Optional;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 
 /** The forms of the scripts that outputs pay to, and whether what an input says fits the output that it spends. */
@@ -61,7 +61,7 @@ final class SpentScript {
     }
 
     /** Why nobody should sign an input (BIP 174, "Data Signers Check For"); empty when nothing speaks against it. */
-    static Optional<String> objection(KeyValues input, Output spent) {
+    static Optional<String> objection(KeyValues input, TransactionOutput spent) {
         Optional<Bytes> redeem = input.get(InputField.REDEEM_SCRIPT);
         if (redeem.filter(script -> !p2sh(script).equals(spent.scriptPubkey())).isPresent()) {
             return Optional.of("its redeem script is not that of the output it spends");

@@ -22,7 +22,7 @@ public final class ClosingTransaction {
     private final Optional<TransactionOutput> localOutput;
     private final Optional<TransactionOutput> remoteOutput;
     private final List<TransactionOutput> outputs;
-    private final SingleInputTransaction transaction;
+    private final UnsignedTransaction transaction;
 
     private ClosingTransaction(OutPoint funding, long capacitySat, PublicKey localFundingKey,
             PublicKey remoteFundingKey, Optional<TransactionOutput> local, Optional<TransactionOutput> remote) {
@@ -39,8 +39,8 @@ public final class ClosingTransaction {
         }
         sorted.sort(null);
         this.outputs = List.copyOf(sorted);
-        this.transaction = new SingleInputTransaction(
-                funding, SEQUENCE_FINAL, outputs.size(), TransactionOutput.serialise(outputs), 0);
+        this.transaction = new UnsignedTransaction(UnsignedTransaction.DEFAULT_VERSION, funding, SEQUENCE_FINAL,
+                outputs, 0);
     }
 
     /**
@@ -82,7 +82,8 @@ public final class ClosingTransaction {
     public Optional<ClosingTransaction> withoutRemoteOutput() {
         return remoteOutput.isEmpty() || localOutput.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ClosingTransaction(transaction.input(), capacitySat, localFundingKey,
+                : Optional.of(new ClosingTransaction(transaction.inputs().getFirst().outPoint(), capacitySat,
+                localFundingKey,
                         remoteFundingKey, localOutput, Optional.empty()));
     }
 
@@ -107,18 +108,17 @@ public final class ClosingTransaction {
 
     /** What both sides sign (SIGHASH_ALL). */
     public Bytes32 sighash() {
-        return transaction.sighash(FundingScript.witnessScript(localFundingKey, remoteFundingKey).unsafeArray(),
-                capacitySat, SingleInputTransaction.SIGHASH_ALL);
+        return transaction.sighash(0, FundingScript.witnessScript(localFundingKey, remoteFundingKey),
+                capacitySat, UnsignedTransaction.SIGHASH_ALL);
     }
 
     public Bytes unsignedTransaction() {
-        return Bytes.wrap(transaction.unsigned());
+        return transaction.encode();
     }
 
     /** The transaction as either side can broadcast it; the signatures are not checked. */
     public Bytes signed(Signature local, Signature remote) {
-        return Bytes.wrap(transaction.signed(
-                FundingScript.witness(localFundingKey, local, remoteFundingKey, remote)));
+        return transaction.signed(List.of(FundingScript.witness(localFundingKey, local, remoteFundingKey, remote)));
     }
 
     /** What it pays in all: fee_satoshis, what is below the dust limit, and what was rounded off. */

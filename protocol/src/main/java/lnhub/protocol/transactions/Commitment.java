@@ -13,12 +13,12 @@ import lnhub.protocol.units.Bytes32;
  */
 public final class Commitment {
     private final CommitmentParams params;
-    private final SingleInputTransaction transaction;
+    private final UnsignedTransaction transaction;
     private final Bytes32 txid;
     private final List<CommitmentOutput> outputs;
     private final List<HtlcTransaction> htlcTransactions;
 
-    private Commitment(CommitmentParams params, SingleInputTransaction transaction, List<CommitmentOutput> outputs,
+    private Commitment(CommitmentParams params, UnsignedTransaction transaction, List<CommitmentOutput> outputs,
             HtlcTransaction.Common common) {
         this.params = params;
         this.transaction = transaction;
@@ -47,10 +47,9 @@ public final class Commitment {
         }
         long obscured = CommitmentNumber.obscure(
                 commitmentNumber, params.funderPaymentBasepoint(), params.fundeePaymentBasepoint());
-        SingleInputTransaction transaction = new SingleInputTransaction(
-                params.funding(), CommitmentNumber.sequence(obscured), outputs.size(),
-                TransactionOutput.serialise(outputs.stream().map(CommitmentOutput::output).toList()),
-                CommitmentNumber.lockTime(obscured));
+        UnsignedTransaction transaction = new UnsignedTransaction(params.format().transactionVersion(),
+                params.funding(), CommitmentNumber.sequence(obscured),
+                outputs.stream().map(CommitmentOutput::output).toList(), CommitmentNumber.lockTime(obscured));
         HtlcTransaction.Common common = new HtlcTransaction.Common(
                 params.format(), spec.feeratePerKw(), Op.p2wsh(scripts.toHolder()));
         return new Commitment(params, transaction, outputs, common);
@@ -84,18 +83,17 @@ public final class Commitment {
 
     /** What both sides sign of the funding input (SIGHASH_ALL). */
     public Bytes32 sighash() {
-        return transaction.sighash(
-                FundingScript.witnessScript(params.holderFundingKey(), params.otherFundingKey()).unsafeArray(),
-                params.capacitySat(), SingleInputTransaction.SIGHASH_ALL);
+        return transaction.sighash(0, FundingScript.witnessScript(params.holderFundingKey(), params.otherFundingKey()),
+                params.capacitySat(), UnsignedTransaction.SIGHASH_ALL);
     }
 
     public Bytes unsignedTransaction() {
-        return Bytes.wrap(transaction.unsigned());
+        return transaction.encode();
     }
 
     /** The transaction as the holder can broadcast it; the signatures are not checked. */
     public Bytes signedTransaction(Signature holder, Signature other) {
-        return Bytes.wrap(transaction.signed(FundingScript.witness(
+        return transaction.signed(List.of(FundingScript.witness(
                 params.holderFundingKey(), holder, params.otherFundingKey(), other)));
     }
 

@@ -1,31 +1,124 @@
 package lnhub.protocol.transactions;
 
+import java.util.List;
+
 /**
- * How the transactions of a channel look, fixed by its channel_type (BOLT 2): with option_static_remotekey alone, or
- * with option_anchors on top. Weights are those BOLT 3, "Fee Calculation" prescribes, in weight units.
+ * How the transactions of a channel look (BOLT 3). Its channel_type fixes that (BOLT 2). Ask for the property that you
+ * need and do not compare formats: each property is an exhaustive switch, so a new format has to answer all of them.
  */
-public enum CommitmentFormat {
-    /** to_remote is a plain P2WPKH output; HTLC transactions pay their own fee out of the HTLC. */
-    STATIC_REMOTE_KEY(724, 663, 703),
-    /** Two anchor outputs; HTLC transactions pay no fee and are combined with other inputs when broadcast. */
-    ANCHORS(1124, 666, 706);
+public sealed interface CommitmentFormat {
+    CommitmentFormat STATIC_REMOTE_KEY = new StaticRemoteKey();
+    CommitmentFormat ANCHORS = new Anchors();
+    List<CommitmentFormat> ALL = List.of(STATIC_REMOTE_KEY, ANCHORS);
 
-    /** What each untrimmed HTLC output adds to a commitment transaction. */
-    public static final int HTLC_OUTPUT_WEIGHT = 172;
+    /** What each untrimmed HTLC output adds to a commitment transaction, in weight units. */
+    int HTLC_OUTPUT_WEIGHT = 172;
 
-    private final int commitmentWeight;
-    private final int htlcTimeoutWeight;
-    private final int htlcSuccessWeight;
+    /** option_static_remotekey alone: all fees are fixed when the transactions are signed. */
+    final class StaticRemoteKey implements CommitmentFormat {
+        private StaticRemoteKey() {
+        }
 
-    CommitmentFormat(int commitmentWeight, int htlcTimeoutWeight, int htlcSuccessWeight) {
-        this.commitmentWeight = commitmentWeight;
-        this.htlcTimeoutWeight = htlcTimeoutWeight;
-        this.htlcSuccessWeight = htlcSuccessWeight;
+        @Override
+        public String toString() {
+            return "STATIC_REMOTE_KEY";
+        }
     }
 
-    /** The expected weight of a commitment transaction. */
-    public int commitmentWeight(int untrimmedHtlcs) {
-        return commitmentWeight + HTLC_OUTPUT_WEIGHT * untrimmedHtlcs;
+    /** option_anchors: the funder pays a low fee in advance, and either side can add to it. */
+    final class Anchors implements CommitmentFormat {
+        private Anchors() {
+        }
+
+        @Override
+        public String toString() {
+            return "ANCHORS";
+        }
+    }
+
+    /** The outputs of a commitment that exist only for a CPFP child. */
+    enum AnchorOutputs { NONE, ONE_PER_SIDE }
+
+    /** @throws IllegalArgumentException when no format prints as this name */
+    static CommitmentFormat valueOf(String name) {
+        return ALL.stream().filter(format -> format.toString().equals(name)).findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(name + " is none of the formats " + ALL));
+    }
+
+    /** Of the commitment and of its HTLC transactions. */
+    default int transactionVersion() {
+        return switch (this) {
+            case StaticRemoteKey _, Anchors _ -> UnsignedTransaction.DEFAULT_VERSION;
+        };
+    }
+
+    default AnchorOutputs anchorOutputs() {
+        return switch (this) {
+            case StaticRemoteKey _ -> AnchorOutputs.NONE;
+            case Anchors _ -> AnchorOutputs.ONE_PER_SIDE;
+        };
+    }
+
+    /** Whether a child from the wallet can pay for a commitment. The wallet keeps a reserve for such channels. */
+    default boolean allowsCpfp() {
+        return anchorOutputs() != AnchorOutputs.NONE;
+    }
+
+    /** What the funder pays for anchors, whether they are produced or not (BOLT 3, "Fee Payment"). */
+    default long anchorsSat() {
+        return switch (anchorOutputs()) {
+            case NONE -> 0;
+            case ONE_PER_SIDE -> 2 * Trimming.ANCHOR_SAT;
+        };
+    }
+
+    /** Whether the funder pays the commitment's fee in advance, at a feerate that update_fee changes. */
+    default boolean funderPaysFee() {
+        return switch (this) {
+            case StaticRemoteKey _, Anchors _ -> true;
+        };
+    }
+
+    /**
+     * Whether an HTLC transaction pays its fee out of the HTLC, at the commitment's feerate. If not, it has no fee of
+     * its own and the wallet adds an input.
+     */
+    default boolean htlcPaysFee() {
+        return switch (this) {
+            case StaticRemoteKey _ -> true;
+            case Anchors _ -> false;
+        };
+    }
+
+    /** Of the signatures in commitment_signed (BOLT 5, "Generation of HTLC Transactions"). */
+    default int htlcSighashType() {
+        return switch (this) {
+            case StaticRemoteKey _ -> UnsignedTransaction.SIGHASH_ALL;
+            case Anchors _ -> UnsignedTransaction.SIGHASH_SINGLE_ANYONECANPAY;
+        };
+    }
+
+    /** The relative lock on to_remote and on HTLC outputs, 0 or 1 blocks. Without one, to_remote is a P2WPKH. */
+    default int outputCsv() {
+        return switch (this) {
+            case StaticRemoteKey _ -> 0;
+            case Anchors _ -> 1;
+        };
+    }
+
+    /** The most HTLCs that one side may accept (BOLT 2, max_accepted_htlcs). */
+    default int maxHtlcs() {
+        return switch (this) {
+            case StaticRemoteKey _, Anchors _ -> 483;
+        };
+    }
+
+    /** The expected weight of a commitment transaction (BOLT 3, "Fee Calculation"). */
+    default int commitmentWeight(int untrimmedHtlcs) {
+        return HTLC_OUTPUT_WEIGHT * untrimmedHtlcs + switch (this) {
+            case StaticRemoteKey _ -> 724;
+            case Anchors _ -> 1124;
+        };
     }
 
     /**
@@ -33,29 +126,10 @@ public enum CommitmentFormat {
      *
      * @param offeredByHolder true for HTLC-timeout, false for HTLC-success
      */
-    public int htlcTxWeight(boolean offeredByHolder) {
-        return offeredByHolder ? htlcTimeoutWeight : htlcSuccessWeight;
-    }
-
-    /** Whether the commitment carries anchor outputs, and its other outputs a relative lock of one block. */
-    public boolean hasAnchors() {
-        return this == ANCHORS;
-    }
-
-    /** What the funder pays for both anchors, whether they are produced or not (BOLT 3, "Fee Payment"). */
-    public long anchorsSat() {
-        return hasAnchors() ? 2 * Trimming.ANCHOR_SAT : 0;
-    }
-
-    /** How the counterparty's HTLC signatures hash (BOLT 5, "Generation of HTLC Transactions"). */
-    public int otherHtlcSighashType() {
-        return hasAnchors()
-                ? SingleInputTransaction.SIGHASH_SINGLE_ANYONECANPAY
-                : SingleInputTransaction.SIGHASH_ALL;
-    }
-
-    /** The sequence of an HTLC transaction's input: with anchors every output waits for one block. */
-    public int htlcSequence() {
-        return hasAnchors() ? 1 : 0;
+    default int htlcTxWeight(boolean offeredByHolder) {
+        return switch (this) {
+            case StaticRemoteKey _ -> offeredByHolder ? 663 : 703;
+            case Anchors _ -> offeredByHolder ? 666 : 706;
+        };
     }
 }

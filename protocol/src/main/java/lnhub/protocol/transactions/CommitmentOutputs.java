@@ -51,8 +51,9 @@ final class CommitmentOutputs {
                     new TransactionOutput(toOtherSat, scripts.toOtherScriptPubkey()), scripts.toOther(),
                     Optional.empty()));
         }
-        if (params.format().hasAnchors()) {
-            addAnchors(toHolder || htlcs > 0, toOther || htlcs > 0);
+        switch (params.format().anchorOutputs()) {
+            case NONE -> { }
+            case ONE_PER_SIDE -> addAnchors(toHolder || htlcs > 0, toOther || htlcs > 0);
         }
     }
 

@@ -44,7 +44,7 @@ public final class CommitmentScripts {
     private HtlcParts newHtlcParts() {
         byte[] head = htlcHead();
         byte[] holderKey = push(keys.holderHtlcKey().unsafeArray());
-        byte[] end = format.hasAnchors()
+        byte[] end = format.outputCsv() > 0
                 ? ops(Op.ENDIF, Op.ONE, Op.CHECKSEQUENCEVERIFY, Op.DROP, Op.ENDIF) : ops(Op.ENDIF, Op.ENDIF);
         return new HtlcParts(
                 concat(head, ops(Op.NOTIF, Op.DROP, Op.TWO, Op.SWAP), holderKey,
@@ -65,7 +65,7 @@ public final class CommitmentScripts {
 
     /** The witness script of to_remote with anchors; empty without, where the output is a P2WPKH. */
     public Bytes toOther() {
-        if (!format.hasAnchors()) {
+        if (format.outputCsv() == 0) {
             return Bytes.EMPTY;
         }
         return toOther(keys.otherPaymentKey());
@@ -79,7 +79,7 @@ public final class CommitmentScripts {
 
     /** The scriptPubKey of to_remote. */
     public Bytes toOtherScriptPubkey() {
-        return format.hasAnchors() ? Op.p2wsh(toOther()) : Op.p2wpkh(keys.otherPaymentKey());
+        return format.outputCsv() > 0 ? Op.p2wsh(toOther()) : Op.p2wpkh(keys.otherPaymentKey());
     }
 
     /** The script of an anchor: its owner's at once, anyone's after 16 blocks. */

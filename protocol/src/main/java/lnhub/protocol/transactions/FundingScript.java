@@ -1,6 +1,7 @@
 package lnhub.protocol.transactions;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.units.Bytes;
@@ -29,13 +30,10 @@ public final class FundingScript {
     }
 
     /** The witness that spends the funding output; signatures stand in the order of their keys. */
-    static byte[][] witness(PublicKey a, Signature signatureOfA, PublicKey b, Signature signatureOfB) {
+    static List<Bytes> witness(PublicKey a, Signature signatureOfA, PublicKey b, Signature signatureOfB) {
+        Bytes ofA = Bytes.wrap(DerSignature.encode(signatureOfA, UnsignedTransaction.SIGHASH_ALL));
+        Bytes ofB = Bytes.wrap(DerSignature.encode(signatureOfB, UnsignedTransaction.SIGHASH_ALL));
         boolean ordered = a.compareTo(b) <= 0;
-        return new byte[][] {
-            SingleInputTransaction.EMPTY,
-            DerSignature.encode(ordered ? signatureOfA : signatureOfB, SingleInputTransaction.SIGHASH_ALL),
-            DerSignature.encode(ordered ? signatureOfB : signatureOfA, SingleInputTransaction.SIGHASH_ALL),
-            witnessScript(a, b).unsafeArray()
-        };
+        return List.of(Bytes.EMPTY, ordered ? ofA : ofB, ordered ? ofB : ofA, witnessScript(a, b));
     }
 }

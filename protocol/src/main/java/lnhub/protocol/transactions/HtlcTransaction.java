@@ -20,7 +20,7 @@ public final class HtlcTransaction {
     private final CommitmentHtlc htlc;
     private final CommitmentOutput spent;
     private final long amountSat;
-    private final SingleInputTransaction transaction;
+    private final UnsignedTransaction transaction;
 
     HtlcTransaction(Common common, CommitmentOutput spent, OutPoint input) {
         this.format = common.format();
@@ -28,10 +28,10 @@ public final class HtlcTransaction {
         this.spent = spent;
         this.amountSat = spent.output().amountSat()
                 - Trimming.htlcTxFeeSat(format, htlc.offeredByHolder(), common.feeratePerKw());
-        byte[] outputs = TransactionOutput.serialise(
-                List.of(new TransactionOutput(amountSat, common.scriptPubkey())));
+        List<TransactionOutput> outputs = List.of(new TransactionOutput(amountSat, common.scriptPubkey()));
         int lockTime = htlc.offeredByHolder() ? (int) htlc.cltvExpiry() : 0;
-        this.transaction = new SingleInputTransaction(input, format.htlcSequence(), 1, outputs, lockTime);
+        this.transaction = new UnsignedTransaction(format.transactionVersion(), input, format.outputCsv(), outputs,
+                lockTime);
     }
 
     public CommitmentHtlc htlc() {
@@ -40,7 +40,7 @@ public final class HtlcTransaction {
 
     /** Which output of the commitment this spends. */
     public int outputIndex() {
-        return transaction.input().index();
+        return transaction.inputs().getFirst().outPoint().index();
     }
 
     /** The value of the transaction's only output. */
@@ -58,16 +58,16 @@ public final class HtlcTransaction {
      * the holder can add inputs that pay the fee.
      */
     public Bytes32 otherSighash() {
-        return sighash(format.otherHtlcSighashType());
+        return sighash(format.htlcSighashType());
     }
 
     /** What the holder signs (SIGHASH_ALL) of this transaction as it is, without added inputs. */
     public Bytes32 holderSighash() {
-        return sighash(SingleInputTransaction.SIGHASH_ALL);
+        return sighash(UnsignedTransaction.SIGHASH_ALL);
     }
 
     private Bytes32 sighash(int type) {
-        return transaction.sighash(spent.witnessScript().unsafeArray(), spent.output().amountSat(), type);
+        return transaction.sighash(0, spent.witnessScript(), spent.output().amountSat(), type);
     }
 
     /** In internal byte order. */
@@ -76,7 +76,7 @@ public final class HtlcTransaction {
     }
 
     public Bytes unsignedTransaction() {
-        return Bytes.wrap(transaction.unsigned());
+        return transaction.encode();
     }
 
     /**
@@ -90,7 +90,7 @@ public final class HtlcTransaction {
         if (!Hashes.sha256(preimage.unsafeArray()).equals(htlc.paymentHash())) {
             throw new IllegalArgumentException("the preimage does not hash to " + htlc.paymentHash());
         }
-        return signed(holder, other, preimage.unsafeArray());
+        return signed(holder, other, preimage.toBytes());
     }
 
     /** @throws IllegalStateException when the holder received this HTLC */
@@ -98,15 +98,13 @@ public final class HtlcTransaction {
         if (!htlc.offeredByHolder()) {
             throw new IllegalStateException("a received HTLC times out to the counterparty");
         }
-        return signed(holder, other, SingleInputTransaction.EMPTY);
+        return signed(holder, other, Bytes.EMPTY);
     }
 
-    private Bytes signed(Signature holder, Signature other, byte[] preimage) {
-        return Bytes.wrap(transaction.signed(
-                SingleInputTransaction.EMPTY,
-                DerSignature.encode(other, format.otherHtlcSighashType()),
-                DerSignature.encode(holder, SingleInputTransaction.SIGHASH_ALL),
-                preimage,
-                spent.witnessScript().unsafeArray()));
+    private Bytes signed(Signature holder, Signature other, Bytes preimage) {
+        return transaction.signed(List.of(List.of(Bytes.EMPTY,
+                Bytes.wrap(DerSignature.encode(other, format.htlcSighashType())),
+                Bytes.wrap(DerSignature.encode(holder, UnsignedTransaction.SIGHASH_ALL)),
+                preimage, spent.witnessScript())));
     }
 }

@@ -19,7 +19,7 @@ public final class Trimming {
      * @param offeredByHolder true for HTLC-timeout, false for HTLC-success
      */
     public static long htlcTxFeeSat(CommitmentFormat format, boolean offeredByHolder, int feeratePerKw) {
-        return format.hasAnchors() ? 0 : (long) feeratePerKw * format.htlcTxWeight(offeredByHolder) / 1000;
+        return format.htlcPaysFee() ? (long) feeratePerKw * format.htlcTxWeight(offeredByHolder) / 1000 : 0;
     }
 
     /**

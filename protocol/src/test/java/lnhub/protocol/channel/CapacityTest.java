@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.EachFormat;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** What payers and the relay are told that a channel can carry is what it takes, to the last millisatoshi. */
 class CapacityTest {
@@ -24,7 +24,7 @@ class CapacityTest {
     }
 
     @ParameterizedTest
-    @EnumSource(CommitmentFormat.class)
+    @EachFormat
     void theLargestHtlcIsTakenAndNoLargerOne(CommitmentFormat format) {
         for (boolean funder : List.of(true, false)) {
             assertThat(takes(format, funder, 0)).as("what is sendable, by the funder: " + funder).isTrue();

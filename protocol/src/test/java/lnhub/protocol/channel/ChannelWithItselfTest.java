@@ -7,6 +7,7 @@ import java.util.Optional;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.AcceptChannel;
@@ -51,7 +52,7 @@ class ChannelWithItselfTest {
         assertThat(List.of(pair.alice, pair.bob).stream().flatMap(end -> end.effects(Effect.PublishTx.class).stream())
                 .map(Effect.PublishTx::transaction).filter(raw -> !raw.equals(Pair.FUNDING_TX))
                 .flatMap(raw -> ChainTransaction.parse(raw).outputs().stream())
-                .filter(output -> output.scriptPubkey().equals(HIS)).map(ChainTransaction.Output::amountSat))
+                .filter(output -> output.scriptPubkey().equals(HIS)).map(TransactionOutput::amountSat))
                 .as("paid to him, who has put nothing in").isEmpty();
     }
 

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.OpenChannel;
 import org.junit.jupiter.api.Test;
@@ -185,7 +186,7 @@ class ChildOfACheapCloseTest {
     }
 
     private static long sum(Bytes transaction) {
-        return ChainTransaction.parse(transaction).outputs().stream().mapToLong(ChainTransaction.Output::amountSat)
+        return ChainTransaction.parse(transaction).outputs().stream().mapToLong(TransactionOutput::amountSat)
                 .sum();
     }
 }

@@ -10,6 +10,7 @@ import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelTlvs;
@@ -238,7 +239,7 @@ class ClosingFeesTest {
         assertThat(paid.parent()).contains(close);
         assertThat(paid.coins()).as("the wallet signs").isTrue();
         ChainTransaction child = ChainTransaction.parse(paid.transaction());
-        ChainTransaction.Output ours = ChainTransaction.parse(close).outputs()
+        TransactionOutput ours = ChainTransaction.parse(close).outputs()
                 .get(child.inputs().getFirst().outPoint().index());
         assertThat(child.outputs().getFirst().scriptPubkey()).isEqualTo(ours.scriptPubkey());
         assertThat(ours.amountSat() - child.outputs().getFirst().amountSat()).as("for both").isBetween(9_000L, 12_000L);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.wire.ClosingSigned;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +53,7 @@ class ClosingLimitTest {
         pair.exchange();
 
         assertThat(Pair.CAPACITY_SAT - ChainTransaction.parse(((Closing) pair.alice.state()).transaction()).outputs()
-                .stream().mapToLong(ChainTransaction.Output::amountSat).sum()).isBetween(1_500L, 2_000L);
+                .stream().mapToLong(TransactionOutput::amountSat).sum()).isBetween(1_500L, 2_000L);
     }
 
     /** Bob says the same again and again. */

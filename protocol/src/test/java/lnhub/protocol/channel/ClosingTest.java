@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.EachFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.CommitmentSigned;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** BOLT 2, "Closing Initiation". */
@@ -192,7 +192,7 @@ class ClosingTest {
 
     @Tag("proof")
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void everyCutHeals(CommitmentFormat format) {
         new Interleavings(format, CLOSE, ClosingTest::closeAgain).all(1, Expect::closed);
     }

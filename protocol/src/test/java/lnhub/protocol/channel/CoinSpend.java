@@ -1,10 +1,10 @@
 package lnhub.protocol.channel;
 
 import java.util.List;
-import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 
 /** Transactions that spend coins of a wallet, and can be replaced. */
@@ -16,24 +16,24 @@ final class CoinSpend {
     private CoinSpend() {
     }
 
-    static ChainTransaction.Output toStranger(long amountSat) {
-        return new ChainTransaction.Output(amountSat, STRANGER);
+    static TransactionOutput toStranger(long amountSat) {
+        return new TransactionOutput(amountSat, STRANGER);
     }
 
-    static Bytes signed(FeeInput coin, TestNode owner, List<ChainTransaction.Output> outputs) {
+    static Bytes signed(FeeInput coin, TestNode owner, List<TransactionOutput> outputs) {
         return TestChain.signCoins(unsigned(coin.outPoint(), outputs), owner.key, spent -> coin.amountSat());
     }
 
-    static Bytes unsigned(OutPoint coin, List<ChainTransaction.Output> outputs) {
+    static Bytes unsigned(OutPoint coin, List<TransactionOutput> outputs) {
         return unsigned(List.of(coin), outputs);
     }
 
-    static Bytes unsigned(List<OutPoint> coins, List<ChainTransaction.Output> outputs) {
+    static Bytes unsigned(List<OutPoint> coins, List<TransactionOutput> outputs) {
         StringBuilder hex = new StringBuilder("02000000" + count(coins.size()));
         coins.forEach(coin -> hex.append(coin.txid().toHex())
                 .append("%08x".formatted(Integer.reverseBytes(coin.index()))).append("00" + "fdffffff"));
         hex.append(count(outputs.size()));
-        for (ChainTransaction.Output output : outputs) {
+        for (TransactionOutput output : outputs) {
             hex.append("%016x".formatted(Long.reverseBytes(output.amountSat())))
                     .append(count(output.scriptPubkey().length())).append(output.scriptPubkey().toHex());
         }

@@ -8,9 +8,9 @@ import lnhub.protocol.channel.CommitmentTable.Publisher;
 import lnhub.protocol.channel.CommitmentTable.Row;
 import lnhub.protocol.channel.CommitmentTable.Then;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.EachFormat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@link CommitmentTable} on the simulated chain, every row of it, each with a chain of its own. */
 @Tag("proof")
@@ -19,7 +19,7 @@ class CommitmentTableTest {
 
     /** At every step each side closes, honestly, with what it has. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void currentCommitments(CommitmentFormat format) {
         List<Row> rows = CommitmentTable.everyStep(format, 0, Integer.getInteger("table.stride", 3), 0, Then.ENFORCED);
         assertThat(CommitmentTable.steps(format)).isGreaterThan(100);
@@ -28,7 +28,7 @@ class CommitmentTableTest {
 
     /** Every commitment that either side ever had. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void oldCommitments(CommitmentFormat format) {
         List<Row> rows = Stream.of(Then.NOTHING, Then.GRABS)
                 .flatMap(then -> CommitmentTable.everyCommitment(format, then).stream()).toList();
@@ -38,7 +38,7 @@ class CommitmentTableTest {
 
     /** The one before the current one, at every step: it may or may not be revoked already. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void previousCommitments(CommitmentFormat format) {
         CommitmentTable.everyStep(format, 3, Integer.getInteger("table.stride", 5), 1, Then.GRABS).parallelStream()
                 .forEach(table::run);

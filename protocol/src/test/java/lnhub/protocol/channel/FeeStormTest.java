@@ -14,9 +14,12 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.Warning;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 
 /** Fee estimates jump between 1 and 500 satoshi per virtual byte with each block, and each side has its own. */
@@ -40,11 +43,11 @@ class FeeStormTest {
 
     /** The rate follows, HTLCs of all sizes cross it, connections break: neither side refuses what the other does. */
     @Property(tries = 16, shrinking = ShrinkingMode.OFF)
-    void noChannelCloses(@ForAll CommitmentFormat format, @ForAll long seed) {
+    void noChannelCloses(@ForAll("formats") CommitmentFormat format, @ForAll long seed) {
         Random random = new Random(seed);
         Pair pair = Pair.open(format, CAPACITY_SAT, (long) (CAPACITY_SAT * 900 * random.nextDouble()));
         pair.checksTransactions = false;
-        if (!format.hasAnchors()) {
+        if (!format.allowsCpfp()) {
             // A rate that falls below his estimate under large HTLCs does close it, see RateThatNoBlockTakesTest.
             pair.bob.node.feeratePerKw = LOWEST;
         }
@@ -300,5 +303,10 @@ class FeeStormTest {
 
     private static boolean isClosing(End end) {
         return end.state() instanceof Closing;
+    }
+
+    @Provide
+    Arbitrary<CommitmentFormat> formats() {
+        return Arbitraries.of(CommitmentFormat.ALL);
     }
 }

@@ -8,6 +8,7 @@ import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.transactions.Trimming;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,7 @@ class FunderOfAFilledCommitmentWithoutAnchorsTest {
         fill(pair, htlcs);
         pair.alice.tell(new Command.PeerError("please close"));
         return CAPACITY_SAT - ChainTransaction.parse(((OnChain) pair.alice.state()).transaction().orElseThrow())
-                .outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
+                .outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
     }
 
     /** A hub would not offer so many. */

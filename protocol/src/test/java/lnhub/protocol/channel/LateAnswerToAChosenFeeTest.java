@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.OptionalInt;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.transactions.TransactionOutput;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,7 +31,7 @@ class LateAnswerToAChosenFeeTest {
         }
 
         long paidSat = Pair.CAPACITY_SAT - ChainTransaction.parse(((Closing) close.hub.state()).transaction())
-                .outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
+                .outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
         assertThat(paidSat).isEqualTo(close.peer.facts.feeSat(USUAL_PER_KW, close.peer.facts.weight()));
     }
 }

@@ -12,11 +12,11 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.EachFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** A channel ends on chain (BOLT 5): each test is one way to get there. Alice is the funder. */
 class OnChainTest {
@@ -30,7 +30,7 @@ class OnChainTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void ourBalanceComesBackAfterTheDelayThePeersAtOnce(CommitmentFormat format) {
         ChainedPair chained = open(format);
         chained.alice.tell(new Command.ForceClose("test"));
@@ -46,7 +46,7 @@ class OnChainTest {
 
     /** An HTLC each way that is never fulfilled comes back, and its origin is told once that is buried. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void htlcsTimeOut(CommitmentFormat format) {
         ChainedPair chained = open(format);
         chained.pair.hold = true;
@@ -67,7 +67,7 @@ class OnChainTest {
 
     /** Preimages are used on chain, on either commitment, and travel upstream from there. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void preimagesAreUsedAndLearned(CommitmentFormat format) {
         ChainedPair chained = open(format);
         chained.pair.hold = true;
@@ -90,7 +90,7 @@ class OnChainTest {
 
     /** The chain is congested: upstream cannot wait for it, and is told a failure for each that is asked for. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void whatHangsOnChainIsGivenUpWhenUpstreamExpires(CommitmentFormat format) {
         ChainedPair chained = open(format);
         chained.pair.hold = true;
@@ -243,25 +243,25 @@ class OnChainTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aReorganisationSwapsTheCommitments(CommitmentFormat format) {
         new OnChainCases(ledger).aReorganisationSwapsTheCommitments(format);
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aReorganisationBringsACheatersCommitment(CommitmentFormat format) {
         new OnChainCases(ledger).aReorganisationBringsACheatersCommitment(format);
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aCheatersCommitmentHasHtlcsThatAreInTheStore(CommitmentFormat format) {
         new OnChainCases(ledger).aCheatersCommitmentHasHtlcsThatAreInTheStore(format);
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aChainThatForgetsWhatWasPublishedIsToldAgain(CommitmentFormat format) {
         new OnChainCases(ledger).aChainThatForgetsWhatWasPublishedIsToldAgain(format);
     }
@@ -270,7 +270,7 @@ class OnChainTest {
 
     /** Both processes die after every block, and what was reorganised while they were dead is found out. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aRestartAtAnyPointResumes(CommitmentFormat format) {
         ChainedPair chained = open(format);
         chained.pair.hold = true;
@@ -314,7 +314,7 @@ class OnChainTest {
 
     /** A node that slept hears of hundreds of blocks at once, and its claim was in none of them: that is no haste. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void whatNobodyElseCanTakeNeverPaysMoreThanTheNextBlockCosts(CommitmentFormat format) {
         ChainedPair chained = open(format);
         chained.alice.tell(new Command.ForceClose("test"));

@@ -12,6 +12,7 @@ import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.EachFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelReady;
@@ -24,7 +25,6 @@ import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** BOLT 2, "Channel Establishment v1": from open_channel to channel_ready, and every way in which it ends before. */
 class OpeningTest {
@@ -38,7 +38,7 @@ class OpeningTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void opens(CommitmentFormat format) {
         Pair pair = Pair.open(format, Pair.CAPACITY_SAT, HALF_MSAT);
         for (End end : List.of(pair.alice, pair.bob)) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.OpenChannel;
@@ -60,7 +61,7 @@ class OperatorOrdersTest {
         pair.reconnect();
         pair.exchange();
         Closing agreed = (Closing) pair.alice.state();
-        assertThat(ChainTransaction.parse(agreed.transaction()).outputs()).map(ChainTransaction.Output::scriptPubkey)
+        assertThat(ChainTransaction.parse(agreed.transaction()).outputs()).map(TransactionOutput::scriptPubkey)
                 .contains(Bytes.fromHex(TAPROOT)).doesNotContain(agreed.funded().params().closeScript());
         assertThat(agreed.funded().localShutdownFirst()).contains(true);
         assertThat(((Live) pair.bob.state()).funded().localShutdownFirst()).contains(false);

@@ -20,6 +20,7 @@ import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -31,8 +32,8 @@ public final class OverweightPinCases {
     private static final int ESTIMATE_PER_KW = 2 * 250 * PinningCases.BLOCK_SAT_PER_VBYTE;
     private static final long HTLC_SAT = 4_000_000;
     private static final long PEERS_COIN_SAT = 10_000_000;
-    private static final ChainTransaction.Output BALLAST =
-            new ChainTransaction.Output(330, Bytes.fromHex("0020" + "22".repeat(32)));
+    private static final TransactionOutput BALLAST =
+            new TransactionOutput(330, Bytes.fromHex("0020" + "22".repeat(32)));
     private static final int BALLAST_VBYTES = 43;
     /** Nearly 100,000 virtual bytes. */
     private static final int HEAVY = 2_310;
@@ -117,8 +118,8 @@ public final class OverweightPinCases {
                 inputs.stream().collect(Collectors.toMap(FeeInput::outPoint, FeeInput::amountSat));
         long eachSat = (inputs.stream().mapToLong(FeeInput::amountSat).sum() - ballast * BALLAST.amountSat() - feeSat)
                 / parts;
-        List<ChainTransaction.Output> outputs =
-                new ArrayList<>(Collections.nCopies(parts, new ChainTransaction.Output(eachSat, peer.coinScript())));
+        List<TransactionOutput> outputs =
+                new ArrayList<>(Collections.nCopies(parts, new TransactionOutput(eachSat, peer.coinScript())));
         outputs.addAll(Collections.nCopies(ballast, BALLAST));
         Bytes signed = TestChain.signCoins(CoinSpend.unsigned(inputs.stream().map(FeeInput::outPoint).toList(),
                 outputs), peer.key, amounts::get);

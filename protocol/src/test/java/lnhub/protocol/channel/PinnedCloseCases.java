@@ -13,6 +13,7 @@ import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -113,7 +114,7 @@ public final class PinnedCloseCases {
         long sat = parsed.outputs().get(index).amountSat();
         Bytes child = CoinSpend.signed(new FeeInput(parsed.outPoint(index), sat, FeeInput.P2WPKH_WITNESS_SIZE), peer,
                 IntStream.rangeClosed(0, payees).mapToObj(i -> i > 0 ? CoinSpend.toStranger(1_000)
-                        : new ChainTransaction.Output(sat - feeSat - payees * 1_000L, peer.coinScript())).toList());
+                        : new TransactionOutput(sat - feeSat - payees * 1_000L, peer.coinScript())).toList());
         assertThat(ledger.publish(List.of(child))).as("why the peer's transaction is refused").isEmpty();
         return child;
     }

@@ -22,6 +22,7 @@ import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -41,8 +42,8 @@ public final class PinningCases {
     /** More than the hub's coin, for nearly 100,000 virtual bytes: it cannot be outbid, and no block takes it. */
     private static final long PIN_FEE_SAT = 320_000;
     private static final int PIN_OUTPUTS = 2_200;
-    private static final ChainTransaction.Output BALLAST =
-            new ChainTransaction.Output(330, Bytes.fromHex("0020" + "22".repeat(32)));
+    private static final TransactionOutput BALLAST =
+            new TransactionOutput(330, Bytes.fromHex("0020" + "22".repeat(32)));
     /** More than the relay of a replacement costs (BIP 125, rule 4). */
     private static final long OUTBID_SAT = 500;
     /** Blocks after its expiry at which an HTLC is failed upstream. */
@@ -120,7 +121,7 @@ public final class PinningCases {
             ChainTransaction parent = ChainTransaction.parse(last);
             long sat = parent.outputs().getFirst().amountSat();
             last = CoinSpend.signed(new FeeInput(parent.outPoint(0), sat, FeeInput.P2WPKH_WITNESS_SIZE), peer.end.node,
-                    List.of(new ChainTransaction.Output(sat - 200, peer.end.node.coinScript())));
+                    List.of(new TransactionOutput(sat - 200, peer.end.node.coinScript())));
         }
         assertThat(ledger.publish(List.of(last)).orElseThrow()).contains("too-long-mempool-chain");
 
@@ -352,7 +353,7 @@ public final class PinningCases {
         int ballast = (int) (PIN_OUTPUTS * feeSat / PIN_FEE_SAT);
         int rest = parent.outputs().size() - 1;
         long amountSat = parent.outputs().get(rest).amountSat();
-        List<ChainTransaction.Output> outputs = new ArrayList<>(Collections.nCopies(ballast, BALLAST));
+        List<TransactionOutput> outputs = new ArrayList<>(Collections.nCopies(ballast, BALLAST));
         outputs.add(CoinSpend.toStranger(amountSat - ballast * BALLAST.amountSat() - feeSat));
         publish(transaction);
         publish(CoinSpend.signed(new FeeInput(parent.outPoint(rest), amountSat, FeeInput.P2WPKH_WITNESS_SIZE),

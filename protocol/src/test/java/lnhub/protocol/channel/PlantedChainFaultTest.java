@@ -8,10 +8,10 @@ import java.util.List;
 import lnhub.protocol.channel.CommitmentTable.Row;
 import lnhub.protocol.channel.CommitmentTable.Then;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.EachFormat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Rows of {@link CommitmentTable} fail when a node does not do what it must on chain. */
 @Tag("ci")
@@ -39,25 +39,25 @@ class PlantedChainFaultTest {
 
     /** The rows below fail for their fault only. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void nothingIsNoticedWhereNothingIsWrong(CommitmentFormat format) {
         assertThat(noticed(ChainFault.NONE, rows(format, Then.GRABS))).isZero();
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void secondStagesThatGoUnpunished(CommitmentFormat format) {
         assertThat(noticed(ChainFault.DEAF_TO_SECOND_STAGES, rows(format, Then.GRABS))).isPositive();
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void penaltiesThatComeTooLate(CommitmentFormat format) {
         assertThat(noticed(ChainFault.LATE, rows(format, Then.GRABS))).isPositive();
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void preimagesThatAreNotUsed(CommitmentFormat format) {
         List<Row> rows = CommitmentTable.everyStep(format, 60, 20, 0, Then.ENFORCED);
         assertThat(noticed(ChainFault.NO_PREIMAGES, rows)).isPositive();
@@ -68,7 +68,7 @@ class PlantedChainFaultTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void revokedHtlcsThatAreLost(CommitmentFormat format) {
         assertThatThrownBy(() -> cases(ChainFault.NO_REVOKED_HTLCS)
                 .aCheatersCommitmentHasHtlcsThatAreInTheStore(format)).isInstanceOf(AssertionError.class);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.function.Consumer;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.EachFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@link LossCases} hold, and each of them fails for the mistake that it is there to notice. */
@@ -18,7 +18,7 @@ class PlantedLossTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void anHtlcThatIsGivenUpWhileItsPreimageIsInABlock(CommitmentFormat format) {
         onlyFailsWith(ChainFault.HASTY, "what upstream was told",
                 cases -> cases.anHtlcIsGivenUpByWhoHasSeenMoreBlocks(format));
@@ -56,14 +56,14 @@ class PlantedLossTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aProofOfLostDataThatIsForgottenWithItsBlock(CommitmentFormat format) {
         onlyFailsWith(ChainFault.FORGETS_LOSS, "what is left of her balance",
                 cases -> cases.theBlockThatShowedLostDataIsUndone(format));
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aFundingThatIsNotPublishedAgainAfterAForceClose(CommitmentFormat format) {
         onlyFailsWith(ChainFault.FORGETS_FUNDING, "has not ended",
                 cases -> cases.aChannelIsClosedBeforeItsFundingIsInABlock(format));

@@ -7,13 +7,13 @@ import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.EachFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Only a backup is left of a channel: the peer is asked to close, and what is ours is taken. Nothing is published. */
 class RestoredChannelTest {
@@ -49,7 +49,7 @@ class RestoredChannelTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void whatThePeerClosesPaysUs(CommitmentFormat format) {
         for (int payments : new int[] {0, 3}) {
             ChainedPair chained = open(format, payments);
@@ -71,7 +71,7 @@ class RestoredChannelTest {
 
     /** The data were lost while our own commitment waited for its delay: its keys follow from the backup. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void whatWeHadClosedPaysUsToo(CommitmentFormat format) {
         for (int payments : new int[] {0, 2}) {
             ChainedPair chained = open(format, payments);
@@ -179,7 +179,7 @@ class RestoredChannelTest {
 
     /** A backup may be older than the close that both sides have agreed on. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void whatWasClosedTogetherIsOver(CommitmentFormat format) {
         ChainedPair chained = open(format, 0);
         chained.pair.alice.tell(new Command.Close());
@@ -193,7 +193,7 @@ class RestoredChannelTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aChannelThatIsKnownStaysWhatItIs(CommitmentFormat format) {
         ChainedPair chained = open(format, 0);
         End alice = chained.alice.end;

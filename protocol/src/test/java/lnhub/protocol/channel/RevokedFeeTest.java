@@ -7,6 +7,7 @@ import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,7 +138,7 @@ class RevokedFeeTest {
 
     private static long outputsSat(Bytes transaction) {
         return ChainTransaction.parse(transaction).outputs().stream()
-                .mapToLong(ChainTransaction.Output::amountSat).sum();
+                .mapToLong(TransactionOutput::amountSat).sum();
     }
 
     /**

@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -117,7 +118,7 @@ final class ScenarioRun {
         }
         if (block == scenario.walletEmptiedAt) {
             chain.utxos(hub).forEach(utxo -> chain.ledger.publish(List.of(CoinSpend.signed(utxo, hub, List.of(
-                    new ChainTransaction.Output(utxo.amountSat() / 2, new TestNode(0).coinScript()))))));
+                    new TransactionOutput(utxo.amountSat() / 2, new TestNode(0).coinScript()))))));
         }
         chain.ledger.evictBelow(fees.minimum() * PER_KW);
         Optional.ofNullable(scenario.deposits.get(block)).ifPresent(sat -> chain.earn(hub, 1, sat));

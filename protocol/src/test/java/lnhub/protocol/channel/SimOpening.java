@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
 
@@ -66,8 +67,8 @@ final class SimOpening {
         FeeInput coin = world.freeCoins.pop();
         long changeSat = coin.amountSat() - wanted.amountSat() - (long) wanted.feeratePerKw() * FUNDING_WEIGHT / 1000;
         Bytes signed = CoinSpend.signed(coin, pair.alice.node, List.of(
-                new ChainTransaction.Output(wanted.amountSat(), wanted.script()),
-                new ChainTransaction.Output(changeSat, pair.alice.node.coinScript())));
+                new TransactionOutput(wanted.amountSat(), wanted.script()),
+                new TransactionOutput(changeSat, pair.alice.node.coinScript())));
         locked = Optional.of(coin);
         funding = Optional.of(ChainTransaction.parse(signed));
         return new Command.FundingPrepared(signed, funding.get().outPoint(0));

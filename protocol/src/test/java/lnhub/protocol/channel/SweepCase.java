@@ -107,7 +107,7 @@ record SweepCase(String name, Scenario scenario, long savedFromSat, long mostLos
     }
 
     private static boolean isInside(ChannelPlan plan) {
-        return plan.format.hasAnchors() && plan.bump.isEmpty() && plan.overpaid.isEmpty()
+        return plan.format.allowsCpfp() && plan.bump.isEmpty() && plan.overpaid.isEmpty()
                 && (plan.peer == ChannelPlan.Peer.RACES || plan.peer == ChannelPlan.Peer.GONE)
                 && plan.htlcs.stream().filter(ChannelPlan.Htlc::isAtStake).count() <= SweepPromise.HTLCS_PER_CLOSE
                 && plan.htlcs.stream().filter(ChannelPlan.Htlc::isAtStake).allMatch(SweepCase::hasUsualTime);

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.sweep.SweepPromise;
 import lnhub.protocol.transactions.Interpreter;
+import lnhub.protocol.transactions.TransactionOutput;
 
 /** The promise of ops/guide/sweeper.md, and what holds outside its bounds too, reckoned from the chain alone. */
 record SweepChecks(ScenarioRun run) {
@@ -25,7 +26,7 @@ record SweepChecks(ScenarioRun run) {
                     .mapToLong(input -> parent.filter(from -> from.txid().equals(input.txid()))
                             .map(from -> from.outputs().get(input.index()).amountSat())
                             .orElseGet(() -> run.chain.book.paidSat(input))).sum();
-            long feeSat = inSat - transaction.outputs().stream().mapToLong(ChainTransaction.Output::amountSat).sum();
+            long feeSat = inSat - transaction.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
             long budgetSat = parent.isPresent() ? childBudgetSat(channel.plan, parent.get())
                     : run.chain.book.takenSat(run.hub, transaction) / (channel.plan.revoked ? 1 : 2);
             assertThat(feeSat).as("no transaction pays more than its budget").isLessThanOrEqualTo(budgetSat);

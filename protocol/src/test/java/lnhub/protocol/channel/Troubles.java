@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.ChannelRef;
 
 /** What the {@link Weather} of a {@link ChainSimulation} does, block by block. */
@@ -59,7 +59,7 @@ final class Troubles {
         spentAt = chain.ledger.height();
         chain.ledger.crash();
         chain.publish(owner, List.of(CoinSpend.signed(coin, owner,
-                List.of(new ChainTransaction.Output(Math.max(coin.amountSat() - SPENDING_FEE_SAT, 0),
+                List.of(new TransactionOutput(Math.max(coin.amountSat() - SPENDING_FEE_SAT, 0),
                         owner.coinScript())))));
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.EachFormat;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The hub, Alice, has lost data, and the peer has closed and is gone for good. The block with his commitment is undone
@@ -18,7 +18,7 @@ class UndoneCloseOfALostChannelTest {
     private final SimLedger ledger = new SimLedger(1_000);
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void whatThePeerHadPublishedIsPublishedAgainAfterARestoration(CommitmentFormat format) {
         ChainedPair chained = ChainedPair.open(format, ledger);
         End before = chained.alice.end;
@@ -29,7 +29,7 @@ class UndoneCloseOfALostChannelTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void andAfterAnOlderDatabase(CommitmentFormat format) {
         ChainedPair chained = ChainedPair.open(format, ledger);
         chained.pair.disconnect();

@@ -18,6 +18,7 @@ import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -115,7 +116,7 @@ public final class UndoneCommitmentCases {
         TestNode node = peer.end.node;
         long eachSat = (coinSat - FAN_FEE_SAT) / children;
         Bytes parent = CoinSpend.signed(new FeeInput(coin, coinSat, FeeInput.P2WPKH_WITNESS_SIZE), node,
-                Collections.nCopies(children, new ChainTransaction.Output(eachSat, node.coinScript())));
+                Collections.nCopies(children, new TransactionOutput(eachSat, node.coinScript())));
         publish(parent);
         IntStream.range(0, children).mapToObj(ChainTransaction.parse(parent)::outPoint).forEach(part ->
                 publish(CoinSpend.signed(new FeeInput(part, eachSat, FeeInput.P2WPKH_WITNESS_SIZE), node,

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.EachFormat;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The wallet that a channel was to close to may be gone: what the channel takes on chain goes to that of today. */
 class WhereClaimsPayTest {
@@ -34,7 +34,7 @@ class WhereClaimsPayTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void whoeverHasClosed(CommitmentFormat format) {
         for (boolean ours : new boolean[] {true, false}) {
             ChainedPair chained = open(format);
@@ -45,7 +45,7 @@ class WhereClaimsPayTest {
 
     /** After a start it may have to read the chain for hours, and the channel has only its old script meanwhile. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void whatNobodyElseCanTakeWaitsForTheWallet(CommitmentFormat format) {
         ChainedPair chained = open(format);
         chained.pair.alice.node.walletIsSilent = true;

@@ -41,7 +41,7 @@ class ClaimPropertiesTest {
         Arbitrary<CommitmentHtlc> htlc = Combinators.combine(Arbitraries.of(true, false),
                 Arbitraries.longs().between(0, 6), Arbitraries.of(1L, 353L, 354L, 1_100L, 5_000L, 50_000L),
                 Arbitraries.of(H - 10, H, H + 1, H + 30, H + 31, H + 300)).as(Scene::htlc);
-        Arbitrary<Scene> scene = Combinators.combine(Arbitraries.of(CommitmentFormat.class),
+        Arbitrary<Scene> scene = Combinators.combine(Arbitraries.of(CommitmentFormat.ALL),
                 Arbitraries.of(true, false)).as(Scene::of);
         Arbitrary<Long> other = Arbitraries.of(5_000L, 30_000_000L, 90_000_000L);
         return Combinators.combine(scene, other, htlc.list().ofMaxSize(12), Arbitraries.of(true, false))
@@ -53,7 +53,7 @@ class ClaimPropertiesTest {
         long received = 0;
         assertThat(claims).allMatch(claim -> claim.isMature(H + 1_000));
         for (List<Claim> batch : Scene.batches(claims, H + 1_000)) {
-            boolean needsFee = scene.format().hasAnchors() && batch.getFirst().secondStage().isPresent();
+            boolean needsFee = scene.format().allowsCpfp() && batch.getFirst().secondStage().isPresent();
             List<FeeInput> coins = needsFee ? List.of(chain.coin(100_000)) : List.of();
             ClaimResult result = ClaimTransaction.build(new ClaimRequest(batch, coins, Scene.SWEEP, 253, 100_000, 0,
                     ClaimRequest.Unconfirmed.NONE));
@@ -131,7 +131,7 @@ class ClaimPropertiesTest {
                 && output.output().amountSat() == Trimming.ANCHOR_SAT).count() * Trimming.ANCHOR_SAT;
         assertThat(claimAll(scene, chain, claims))
                 .isEqualTo(Scene.CAPACITY_SAT - commitment.feeSat() - anchorsSat - lostSat);
-        assertThat(scene.format().hasAnchors() ? lostSat : 0).isZero();
+        assertThat(scene.format().allowsCpfp() ? lostSat : 0).isZero();
     }
 
     private static List<Claim> secondStages(Scene scene, Commitment commitment) {

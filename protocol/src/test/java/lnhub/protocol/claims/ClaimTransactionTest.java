@@ -14,12 +14,13 @@ import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentHtlc;
 import lnhub.protocol.transactions.CommitmentSpec;
+import lnhub.protocol.transactions.EachFormat;
 import lnhub.protocol.transactions.Interpreter;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a claim transaction pays, and what it refuses to be. */
 class ClaimTransactionTest {
@@ -44,7 +45,7 @@ class ClaimTransactionTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void theFeeIsTheRateTimesTheWeight(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         TestChain chain = scene.chain();
@@ -61,7 +62,7 @@ class ClaimTransactionTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aReplacementPaysMoreForTheSameClaims(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         TestChain chain = scene.chain();
@@ -88,7 +89,7 @@ class ClaimTransactionTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void anOrderedFeeIsPaidExactly(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         TestChain chain = scene.chain();
@@ -131,7 +132,7 @@ class ClaimTransactionTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void whatIsLeftMustBeRelayed(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         TestChain chain = scene.chain();
@@ -148,14 +149,14 @@ class ClaimTransactionTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aTransactionAboveTheStandardWeightIsRefused(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         List<CommitmentHtlc> htlcs = IntStream.range(0, CommitmentSpec.MAX_HTLCS)
                 .mapToObj(i -> Scene.htlc(false, i, 10_000, H + 40)).toList();
         List<Claim> claims = claims(scene, scene.chain(), htlcs);
         ClaimResult result = ClaimTransaction.build(ClaimRequest.of(claims, Scene.SWEEP, 253, Scene.CAPACITY_SAT));
-        if (format.hasAnchors()) {
+        if (format.allowsCpfp()) {
             assertThat(refused(result).why()).contains("at most 400000");
             assertThat(refused(ClaimTransaction.paying(claims, List.of(), Scene.SWEEP, 200_000, 1)).why())
                     .contains("at most 400000");
@@ -166,7 +167,7 @@ class ClaimTransactionTest {
 
     /** The anchor and a coin pay for the commitment as well: together they reach the rate. */
     @ParameterizedTest
-    @EnumSource(names = "ANCHORS")
+    @ValueSource(strings = "ANCHORS")
     void anAnchorPaysForItsCommitment(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         for (boolean ours : new boolean[] {true, false}) {
@@ -190,7 +191,7 @@ class ClaimTransactionTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "STATIC_REMOTE_KEY")
+    @ValueSource(strings = "STATIC_REMOTE_KEY")
     void withoutAnchorsThereIsNone(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         Commitment commitment = scene.ours(NUMBER, Scene.spec(30_000_000, Scene.someHtlcs()));
@@ -198,7 +199,7 @@ class ClaimTransactionTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void impossibleRequestsAreRefused(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         List<Claim> claims = claims(scene, scene.chain());

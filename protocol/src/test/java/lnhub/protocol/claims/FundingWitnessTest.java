@@ -11,6 +11,8 @@ import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.DerSignature;
 import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.crypto.ECKey;
@@ -57,17 +59,18 @@ class FundingWitnessTest {
     }
 
     private static Signature sign(int lockTime, PrivateKey key) {
-        return Secp256k1.sign(spend(lockTime, Bytes.EMPTY, P2WPKH).form().sighash(0, SCRIPT, CAPACITY_SAT), key);
+        return Secp256k1.sign(spend(lockTime, Bytes.EMPTY, P2WPKH).unsigned().sighashAll()
+                .sighash(0, SCRIPT, CAPACITY_SAT), key);
     }
 
     private static Bytes der(Signature signature) {
-        return Bytes.wrap(DerSignature.encode(signature, Claim.SIGHASH_TYPE));
+        return Bytes.wrap(DerSignature.encode(signature, UnsignedTransaction.SIGHASH_ALL));
     }
 
     private static ChainTransaction spend(int lockTime, Bytes signature, int scriptBytes) {
         ChainTransaction.Input input = new ChainTransaction.Input(new OutPoint(Bytes32.ZEROES, 0), 0,
                 List.of(Bytes.EMPTY, signature, signature, SCRIPT));
         return new ChainTransaction(Bytes32.ZEROES, 2, List.of(input),
-                List.of(new ChainTransaction.Output(1_000, Bytes.wrap(new byte[scriptBytes]))), lockTime, Bytes.EMPTY);
+                List.of(new TransactionOutput(1_000, Bytes.wrap(new byte[scriptBytes]))), lockTime, Bytes.EMPTY);
     }
 }

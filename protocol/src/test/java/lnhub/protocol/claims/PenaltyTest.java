@@ -19,13 +19,15 @@ import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentHtlc;
 import lnhub.protocol.transactions.CommitmentSpec;
+import lnhub.protocol.transactions.EachFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.PerCommitment;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.transactions.Trimming;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A revoked commitment: everything is taken, whatever the cheater does in the meantime. */
 class PenaltyTest {
@@ -56,14 +58,14 @@ class PenaltyTest {
         }
 
         ChainTransaction cheat(List<Claim> claims, long height) {
-            List<FeeInput> coins = scene.format().hasAnchors() ? List.of(chain.coin(90_000)) : List.of();
+            List<FeeInput> coins = scene.format().allowsCpfp() ? List.of(chain.coin(90_000)) : List.of();
             ClaimTransaction transaction = Scene.built(claims, coins);
             return chain.confirm(chain.signCoins(transaction.signed(scene.mirrored().signer())), height);
         }
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void everythingIsTakenAtOnce(CommitmentFormat format) {
         Breach breach = Breach.of(format, Scene.someHtlcs());
         Found found = breach.found();
@@ -72,14 +74,14 @@ class PenaltyTest {
         assertThat(found.htlcs()).hasSize(6);
         assertEachValid(breach.chain(), breach.scene(), found.claims());
         assertValidFromItsHeight(breach.chain(), breach.scene(), Scene.built(found.claims(), List.of()));
-        long anchors = format.hasAnchors() ? 2 * Trimming.ANCHOR_SAT : 0;
+        long anchors = format.allowsCpfp() ? 2 * Trimming.ANCHOR_SAT : 0;
         assertThat(found.claims().stream().mapToLong(Claim::amountSat).sum())
                 .isEqualTo(Scene.CAPACITY_SAT - breach.commitment().feeSat() - anchors);
     }
 
     /** One block before the deadline the cheater's transaction is refused, at the deadline it is taken. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void theDeadlineIsWhenTheCheaterCanTakeIt(CommitmentFormat format) {
         Breach breach = Breach.of(format, Scene.someHtlcs());
         Scene cheater = breach.scene().mirrored();
@@ -98,7 +100,7 @@ class PenaltyTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void theCheatersSecondStagesAreTakenToo(CommitmentFormat format) {
         Breach breach = Breach.of(format, Scene.someHtlcs());
         Found found = breach.found();
@@ -116,7 +118,7 @@ class PenaltyTest {
 
     /** When the cheater is faster with some, the batch is void, and the rest and his second stages are taken. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void whatTheCheaterLeavesIsRebuilt(CommitmentFormat format) {
         Breach breach = Breach.of(format, Scene.someHtlcs());
         Found found = breach.found();
@@ -124,7 +126,7 @@ class PenaltyTest {
         List<Claim> htlcs = Scene.only(found.claims(), Kind.PENALTY_HTLC);
         ClaimTransaction batch = Scene.built(htlcs, List.of());
         Bytes signed = assertValidFromItsHeight(chain, breach.scene(), batch);
-        List<Claim> successes = breach.cheaters(Kind.HTLC_SUCCESS).subList(0, format.hasAnchors() ? 2 : 1);
+        List<Claim> successes = breach.cheaters(Kind.HTLC_SUCCESS).subList(0, format.allowsCpfp() ? 2 : 1);
         ChainTransaction second = breach.cheat(successes, H + 2);
         assertThatThrownBy(() -> chain.check(signed, H + 3)).hasMessageContaining("spent or unknown");
         Map<OutPoint, Claim> taken = breach.penalty().ofSecondStage(found.htlcs().keySet(), second, H + 2);
@@ -142,13 +144,13 @@ class PenaltyTest {
 
     /** The cheater's batch may hold anything besides: other inputs first, other outputs, his own order. */
     @ParameterizedTest
-    @EnumSource(names = "ANCHORS")
+    @ValueSource(strings = "ANCHORS")
     void secondStagesAreFoundByTheirIndex(CommitmentFormat format) {
         Breach breach = Breach.of(format, Scene.someHtlcs());
         Found found = breach.found();
         ChainTransaction batch = breach.cheat(breach.cheaters(Kind.HTLC_SUCCESS), H + 2);
         List<ChainTransaction.Input> inputs = new ArrayList<>(batch.inputs());
-        List<ChainTransaction.Output> outputs = new ArrayList<>(batch.outputs());
+        List<TransactionOutput> outputs = new ArrayList<>(batch.outputs());
         Collections.swap(inputs, 0, 3);
         Collections.swap(outputs, 0, 3);
         ChainTransaction shuffled = new ChainTransaction(batch.txid(), 2, inputs, outputs, 0, Bytes.EMPTY);
@@ -166,7 +168,7 @@ class PenaltyTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aWrongSecretTakesNothing(CommitmentFormat format) {
         Breach breach = Breach.of(format, Scene.someHtlcs());
         FundingSpend.Revoked wrong = new FundingSpend.Revoked(NUMBER,
@@ -185,7 +187,7 @@ class PenaltyTest {
 
     /** Equal HTLCs, records of other commitments, and one that is missing. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void recordsMatchInAnyOrder(CommitmentFormat format) {
         List<CommitmentHtlc> htlcs = new ArrayList<>();
         for (int copy = 0; copy < 3; copy++) {
@@ -213,7 +215,7 @@ class PenaltyTest {
     /** 483 each way: what can be raced for in one transaction, what cannot yet in another, the balances in two more. */
     @Tag("proof")
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aFullCommitmentIsTaken(CommitmentFormat format) {
         List<CommitmentHtlc> htlcs = IntStream.range(0, CommitmentSpec.MAX_HTLCS)
                 .mapToObj(i -> Scene.htlc(i % 2 == 0, i, 10_000 + i % 3, H + 40 + i % 5)).toList();
@@ -232,7 +234,7 @@ class PenaltyTest {
     /** And the same from our own commitment: with anchors in batches, without one by one. */
     @Tag("proof")
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aFullCommitmentOfOursIsClaimed(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         List<CommitmentHtlc> htlcs = IntStream.range(0, CommitmentSpec.MAX_HTLCS)
@@ -244,9 +246,9 @@ class PenaltyTest {
         Collection<List<Claim>> batches = Scene.batches(claims, H + 41);
         assertThat(claims).filteredOn(claim -> !claim.isMature(H + 41)).extracting(Claim::kind)
                 .containsExactly(Kind.DELAYED);
-        assertThat(batches).hasSizeBetween(format.hasAnchors() ? 2 : 966, format.hasAnchors() ? 4 : 966);
+        assertThat(batches).hasSizeBetween(format.allowsCpfp() ? 2 : 966, format.allowsCpfp() ? 4 : 966);
         for (List<Claim> batch : batches) {
-            List<FeeInput> coins = format.hasAnchors() ? List.of(chain.coin(1_000_000)) : List.of();
+            List<FeeInput> coins = format.allowsCpfp() ? List.of(chain.coin(1_000_000)) : List.of();
             chain.confirm(chain.signCoins(Scene.built(batch, coins).signed(scene.signer())), H + 41);
         }
     }

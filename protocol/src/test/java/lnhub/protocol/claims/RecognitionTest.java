@@ -14,14 +14,15 @@ import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentHtlc;
 import lnhub.protocol.transactions.CommitmentSpec;
+import lnhub.protocol.transactions.EachFormat;
 import lnhub.protocol.transactions.Op;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every transaction that can spend the funding output, told apart. */
 class RecognitionTest {
@@ -57,7 +58,7 @@ class RecognitionTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void commitmentsOfEveryAge(CommitmentFormat format) {
         for (boolean weFund : new boolean[] {true, false}) {
             Scene scene = Scene.of(format, weFund);
@@ -78,7 +79,7 @@ class RecognitionTest {
 
     /** Where to_remote is trimmed, to_local tells; where both are, the peer is suspected. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void commitmentsWithoutABalance(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         CommitmentSpec noRemote = Scene.spec(0, Scene.someHtlcs());
@@ -88,7 +89,7 @@ class RecognitionTest {
 
     /** With HTLCs alone both sides' commitments look the same, and a penalty of our own takes nothing. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void commitmentsOfHtlcsAlone(CommitmentFormat format) {
         long dust = format.commitmentWeight(1) + format.anchorsSat() + 100;
         List<CommitmentHtlc> all = List.of(Scene.htlc(true, 1, Scene.CAPACITY_SAT - dust, Scene.HEIGHT));
@@ -107,7 +108,7 @@ class RecognitionTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void anotherCommitmentThanTheOneWeKnowIsNotTrusted(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         CommitmentSpec other = Scene.spec(40_000_000, Scene.someHtlcs());
@@ -117,7 +118,7 @@ class RecognitionTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aMutualClosePaysAgreedScripts(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         Bytes agreed = ClosingTransaction.build(Scene.FUNDING, Scene.CAPACITY_SAT, scene.us().basepoints().funding(),
@@ -132,7 +133,7 @@ class RecognitionTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void whatIsNoCommitmentIsUnknown(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         Commitment revoked = scene.theirs(2, spec());
@@ -142,7 +143,7 @@ class RecognitionTest {
         ChainTransaction twoInputs = new ChainTransaction(parsed.txid(), 2, inputs, parsed.outputs(),
                 parsed.lockTime(), Bytes.EMPTY);
         assertThat(recognise(scene, true, twoInputs)).isInstanceOf(FundingSpend.Unknown.class);
-        List<ChainTransaction.Output> outputs = new ArrayList<>();
+        List<TransactionOutput> outputs = new ArrayList<>();
         for (int i = 0; i < 971; i++) {
             outputs.add(parsed.outputs().getFirst());
         }
@@ -172,7 +173,7 @@ class RecognitionTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void secretsDoNotPrintThemselves(CommitmentFormat format) {
         FundingSpend.Revoked revoked = Scene.of(format).revoked(3);
         assertThat(revoked.toString()).doesNotContain(revoked.secret().toHex());

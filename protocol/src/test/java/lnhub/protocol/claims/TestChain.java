@@ -99,7 +99,7 @@ public final class TestChain {
         ChainTransaction parsed = ChainTransaction.parse(transaction);
         parsed.inputs().forEach(input -> coins.remove(input.outPoint()));
         for (int index = 0; index < parsed.outputs().size(); index++) {
-            ChainTransaction.Output output = parsed.outputs().get(index);
+            TransactionOutput output = parsed.outputs().get(index);
             add(parsed.outPoint(index), new TransactionOutput(output.amountSat(), output.scriptPubkey()), height);
         }
         return parsed;

@@ -17,12 +17,13 @@ import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.EachFormat;
 import lnhub.protocol.transactions.HtlcTransaction;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Our commitment and the peer's, each with HTLCs both ways: what is ours, and when. */
 class UnilateralCloseTest {
@@ -30,7 +31,7 @@ class UnilateralCloseTest {
     private static final long NUMBER = 5;
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void everythingOfOursInOurCommitmentIsClaimed(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         Commitment commitment = scene.ours(NUMBER, Scene.spec(30_000_000, Scene.someHtlcs()));
@@ -39,7 +40,7 @@ class UnilateralCloseTest {
         List<Claim> claims = scene.ourClaims(commitment, NUMBER);
         assertThat(claims).hasSize(1 + 3 + 3);
         assertEachValid(chain, scene, claims);
-        int csv = format.hasAnchors() ? 1 : 0;
+        int csv = format.allowsCpfp() ? 1 : 0;
         assertThat(Scene.only(claims, Kind.DELAYED)).singleElement().satisfies(claim -> {
             assertThat(claim.fromHeight()).isEqualTo(H + 144);
             assertThat(claim.deadline()).isEqualTo(Claim.NO_DEADLINE);
@@ -54,7 +55,7 @@ class UnilateralCloseTest {
 
     /** From the deadline on the other side's claim is valid, and not one block before. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void theDeadlineIsWhenThePeerCanTakeIt(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         Commitment commitment = scene.ours(NUMBER, Scene.spec(30_000_000, Scene.someHtlcs()));
@@ -74,7 +75,7 @@ class UnilateralCloseTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void secondStagesWaitAgain(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         Commitment commitment = scene.ours(NUMBER, Scene.spec(30_000_000, Scene.someHtlcs()));
@@ -96,7 +97,7 @@ class UnilateralCloseTest {
 
     /** Several second stages and a coin in one transaction, with an output for the change and without. */
     @ParameterizedTest
-    @EnumSource(names = "ANCHORS")
+    @ValueSource(strings = "ANCHORS")
     void secondStagesOfOneLockTimeAreBatched(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         Commitment commitment = scene.ours(NUMBER, Scene.spec(30_000_000, Scene.someHtlcs()));
@@ -124,7 +125,7 @@ class UnilateralCloseTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "STATIC_REMOTE_KEY")
+    @ValueSource(strings = "STATIC_REMOTE_KEY")
     void withoutAnchorsASecondStageIsWhatThePeerSigned(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         Commitment commitment = scene.ours(NUMBER, Scene.spec(30_000_000, Scene.someHtlcs()));
@@ -144,7 +145,7 @@ class UnilateralCloseTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void everythingOfOursInThePeersCommitmentIsClaimed(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         Commitment commitment = scene.theirs(NUMBER, Scene.spec(30_000_000, Scene.someHtlcs()));
@@ -164,7 +165,7 @@ class UnilateralCloseTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aLostCommitmentOfOursStillPaysUs(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         Commitment commitment = scene.ours(NUMBER, Scene.spec(30_000_000, Scene.someHtlcs()));
@@ -180,7 +181,7 @@ class UnilateralCloseTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void wrongSignaturesAndPreimagesAreRefused(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         Commitment commitment = scene.ours(NUMBER, Scene.spec(30_000_000, Scene.someHtlcs()));
@@ -208,7 +209,7 @@ class UnilateralCloseTest {
 
     /** The peer's success transaction on its own commitment shows the preimage. */
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void aPreimageThePeerUsesIsSeen(CommitmentFormat format) {
         Scene peer = Scene.of(format).mirrored();
         Commitment commitment = peer.ours(NUMBER, Scene.spec(30_000_000, Scene.someHtlcs()));

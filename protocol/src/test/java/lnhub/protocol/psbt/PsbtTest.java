@@ -12,11 +12,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.ChainTransaction.Output;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,10 +86,11 @@ class PsbtTest {
         PublicKey key = PrivateKey.wrap(Hashes.sha256(new byte[] {7}).toArray()).publicKey();
         Bytes ours = SpentScript.p2wpkh(Bytes.copyOf(key.toArray()));
         OutPoint coin = new OutPoint(Hashes.sha256(new byte[] {1}), 3);
-        Psbt funded = Psbt.of(new UnsignedTransaction(2, List.of(), List.of(new Output(1_000, SCRIPT)), 0))
-                .paying(new Output(500, ours)).paying(1, 600).spending(coin, -3, new Output(2_000, ours));
+        Psbt funded = Psbt.of(new UnsignedTransaction(2, List.of(), List.of(new TransactionOutput(1_000, SCRIPT)), 0))
+                .paying(new TransactionOutput(500, ours)).paying(1, 600)
+                .spending(coin, -3, new TransactionOutput(2_000, ours));
         assertThat(Psbt.parse(funded.encode())).isEqualTo(funded);
-        assertThat(funded.spent(0)).hasValue(new Output(2_000, ours));
+        assertThat(funded.spent(0)).hasValue(new TransactionOutput(2_000, ours));
         assertThat(funded.objection(0)).isEmpty();
         assertThat(funded.transaction().outputSat()).isEqualTo(1_600);
         assertThat(funded.finalised()).isEqualTo(funded);
@@ -105,13 +107,14 @@ class PsbtTest {
         assertThat(transaction.txid()).isEqualTo(funded.transaction().txid());
         assertThat(transaction.inputs()).containsExactly(new ChainTransaction.Input(coin, -3,
                 List.of(signature, Bytes.copyOf(key.toArray()))));
-        assertThat(transaction.outputs()).containsExactly(new Output(1_000, SCRIPT), new Output(600, ours));
+        assertThat(transaction.outputs()).containsExactly(new TransactionOutput(1_000, SCRIPT),
+                new TransactionOutput(600, ours));
     }
 
     /** Else sums of amounts could run over. */
     @Test
     void nobodyCanPayMoreThanThereIs() {
-        Output all = new Output(2_100_000_000_000_000L, SCRIPT);
+        TransactionOutput all = new TransactionOutput(2_100_000_000_000_000L, SCRIPT);
         assertThatThrownBy(() -> new UnsignedTransaction(2, List.of(), List.of(all, all), 0))
                 .hasMessageContaining("more than all bitcoin");
     }

@@ -10,7 +10,6 @@ import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.RememberingCurve;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * CPU time of building a commitment with 483 HTLCs and hashing them all, per HTLC. Its name keeps it out of the normal
@@ -25,7 +24,7 @@ class CommitmentBenchmark {
     private static final int ROUNDS = 2000;
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void buildAndHash(CommitmentFormat format) {
         CommitmentParams params = CommitmentVectors.all().getFirst().params();
         CommitmentParams ours = new CommitmentParams(format, params.funding(), params.capacitySat(),

@@ -39,7 +39,7 @@ class CommitmentPropertiesTest {
                 Arbitraries.of(0L, 16L, 17L, 127L, 128L, 800_000L, 800_001L, 499_999_999L))
                 .as((offered, id, amount, expiry) -> TestChannel.htlc(offered, id, amount, expiry));
         Arbitrary<TestChannel> channel = Combinators.combine(
-                Arbitraries.of(CommitmentFormat.class), Arbitraries.of(true, false), Arbitraries.of(354L, 546L, 3000L))
+                Arbitraries.of(CommitmentFormat.ALL), Arbitraries.of(true, false), Arbitraries.of(354L, 546L, 3000L))
                 .as((format, funder, dust) -> new TestChannel(format, funder, CAPACITY_SAT, dust));
         Arbitrary<Integer> feerate = Arbitraries.oneOf(
                 Arbitraries.integers().between(0, 50_000), Arbitraries.of(253, 1_000_000));
@@ -110,7 +110,7 @@ class CommitmentPropertiesTest {
         for (HtlcTransaction htlc : commitment.htlcTransactions()) {
             byte[] htlcScript = htlc.witnessScript().toArray();
             long amountSat = htlc.htlc().amountMsat() / 1000;
-            int otherType = testCase.channel().format().hasAnchors() ? 0x83 : 1;
+            int otherType = testCase.channel().format().allowsCpfp() ? 0x83 : 1;
             checkHashes(htlc.unsignedTransaction(), htlc.txid(), htlcScript, amountSat, 1, htlc.holderSighash());
             checkHashes(htlc.unsignedTransaction(), htlc.txid(), htlcScript, amountSat, otherType,
                     htlc.otherSighash());
@@ -174,7 +174,7 @@ class CommitmentPropertiesTest {
 
     /** 483 HTLCs each way: counts need three bytes, and no limit is hit. */
     @Property(tries = 2)
-    void aFullCommitmentIsValid(@ForAll CommitmentFormat format) {
+    void aFullCommitmentIsValid(@ForAll("formats") CommitmentFormat format) {
         TestChannel channel = new TestChannel(format, true, 100_000_000, 546);
         List<CommitmentHtlc> htlcs = IntStream.range(0, CommitmentSpec.MAX_HTLCS)
                 .mapToObj(i -> TestChannel.htlc(i % 2 == 0, i, 10_000_000 + i % 3, 800_000 + i % 5)).toList();
@@ -184,5 +184,10 @@ class CommitmentPropertiesTest {
         Interpreter.checkSpends(signed, TestChannel.FUNDING, channel.fundingOutput());
         HtlcTransaction last = commitment.htlcTransactions().getLast();
         Interpreter.checkSpends(TestChannel.signed(last), signed, last.outputIndex());
+    }
+
+    @Provide
+    Arbitrary<CommitmentFormat> formats() {
+        return Arbitraries.of(CommitmentFormat.ALL);
     }
 }

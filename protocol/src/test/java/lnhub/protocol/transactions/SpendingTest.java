@@ -21,7 +21,7 @@ import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every path of every script BOLT 3 gives a commitment, walked by both sides under bitcoin's interpreter. */
 class SpendingTest {
@@ -36,7 +36,7 @@ class SpendingTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void holderClaimsHtlcsWithTheirSecondTransaction(CommitmentFormat format) {
         Commitment commitment = commitment(format);
         assertThat(commitment.htlcTransactions()).hasSize(5);
@@ -48,7 +48,7 @@ class SpendingTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void theOrderOfEqualOutputsIsTheirExpiry(CommitmentFormat format) {
         assertThat(commitment(format).htlcTransactions().stream().map(htlc -> htlc.htlc().id()))
                 .containsSubsequence(3L, 2L)
@@ -56,7 +56,7 @@ class SpendingTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void wrongSignaturesAreRefused(CommitmentFormat format) {
         Commitment commitment = commitment(format);
         HtlcTransaction htlc = commitment.htlcTransactions().getFirst();
@@ -69,7 +69,7 @@ class SpendingTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void holderWaitsForItsBalance(CommitmentFormat format) {
         Commitment commitment = commitment(format);
         int index = commitment.toHolderOutput().orElseThrow();
@@ -83,14 +83,14 @@ class SpendingTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void otherSpendsItsBalance(CommitmentFormat format) {
         Commitment commitment = commitment(format);
         int index = commitment.toOtherOutput().orElseThrow();
         CommitmentOutput toOther = commitment.outputs().get(index);
         OutPoint outPoint = new OutPoint(commitment.txid(), index);
         PrivateKey key = TestChannel.OTHER.paymentBase();
-        if (format.hasAnchors()) {
+        if (format.allowsCpfp()) {
             Spend spend = new Spend(outPoint, toOther.output(), toOther.witnessScript());
             spend.check(1, 0, key);
             assertThatThrownBy(() -> spend.check(0, 0, key)).isInstanceOf(RuntimeException.class);
@@ -103,10 +103,10 @@ class SpendingTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void otherClaimsHtlcsWithPreimageOrAfterTimeout(CommitmentFormat format) {
         Commitment commitment = commitment(format);
-        int sequence = format.hasAnchors() ? 1 : 0;
+        int sequence = format == CommitmentFormat.ANCHORS ? 1 : 0;
         for (HtlcTransaction transaction : commitment.htlcTransactions()) {
             CommitmentHtlc htlc = transaction.htlc();
             Spend spend = spend(commitment, transaction);
@@ -125,7 +125,7 @@ class SpendingTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void otherPunishesARevokedCommitment(CommitmentFormat format) {
         Commitment commitment = commitment(format);
         PrivateKey key = TestChannel.revocationKey();
@@ -142,7 +142,7 @@ class SpendingTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EachFormat
     void secondTransactionsPayTheHolderLaterOrTheOtherAsPenalty(CommitmentFormat format) {
         Commitment commitment = commitment(format);
         Bytes script = new CommitmentScripts(format, TestChannel.keys(), TestChannel.TO_SELF_DELAY).toHolder();
@@ -155,7 +155,7 @@ class SpendingTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "ANCHORS")
+    @ValueSource(strings = "ANCHORS")
     void anchorsBelongToTheirOwnerAndLaterToAnyone(CommitmentFormat format) {
         Commitment commitment = commitment(format);
         checkAnchor(commitment, commitment.holderAnchorOutput().orElseThrow(), TestChannel.HOLDER.funding());
@@ -174,7 +174,7 @@ class SpendingTest {
 
     /** BOLT 5, "Generation of HTLC Transactions": the counterparty's signature survives an added input and output. */
     @ParameterizedTest
-    @EnumSource(names = "ANCHORS")
+    @ValueSource(strings = "ANCHORS")
     void holderAddsInputsThatPayTheFee(CommitmentFormat format) {
         Commitment commitment = commitment(format);
         HtlcTransaction htlc = commitment.htlcTransactions().getFirst();

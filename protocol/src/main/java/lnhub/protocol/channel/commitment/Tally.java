@@ -206,7 +206,6 @@ public final class Tally {
 
     /** The fee of a commitment, and both anchors. @param untrimmed how many HTLCs have an output */
     public static long feesMsat(CommitmentFormat format, int feeratePerKw, int untrimmed, int factor) {
-        long anchorsSat = format == CommitmentFormat.ANCHORS ? 2 * Trimming.ANCHOR_SAT : 0;
-        return (factor * Trimming.commitmentFeeSat(format, feeratePerKw, untrimmed) + anchorsSat) * 1000;
+        return (factor * Trimming.commitmentFeeSat(format, feeratePerKw, untrimmed) + format.anchorsSat()) * 1000;
     }
 }

@@ -64,7 +64,7 @@ public final class ClaimWeight {
     private static long ofHtlcs(Commitments commitments, long taken) {
         CommitmentFormat format = commitments.params().format();
         long leastMsat = leastMsat(commitments);
-        if (!format.hasAnchors() || count(commitments, leastMsat) <= taken) {
+        if (format.htlcPaysFee() || count(commitments, leastMsat) <= taken) {
             return 0;
         }
         // Beside a larger one the small ones are claimed too, and may be first at the wallet.
@@ -86,7 +86,7 @@ public final class ClaimWeight {
         long owed = commitments.offered().htlcs().stream().filter(htlc -> htlc.amountMsat() >= leastMsat).count()
                 + commitments.received().htlcs().stream().filter(htlc -> htlc.amountMsat() >= leastMsat
                         && (htlc.preimage().isPresent() || htlc.isUndecided())).count();
-        return format.hasAnchors() ? owed * (format.htlcTxWeight(false) + ALONE_WEIGHT) : 0;
+        return format.htlcPaysFee() ? 0 : owed * (format.htlcTxWeight(false) + ALONE_WEIGHT);
     }
 
     static long ofCommitment(CommitmentFormat format) {
@@ -95,7 +95,7 @@ public final class ClaimWeight {
 
     /** What a peer can add to our commitment with its last words, by filling so many slots. */
     public static long ofSlots(int slots) {
-        return CommitmentFormat.ANCHORS.commitmentWeight(slots) - CommitmentFormat.ANCHORS.commitmentWeight(0);
+        return (long) slots * CommitmentFormat.HTLC_OUTPUT_WEIGHT;
     }
 
     /** With what it adds to the commitment. */

@@ -39,7 +39,7 @@ public final class FeeExposure {
      * part from us at every connection. We would lose the same if the channel closed.
      */
     public static boolean isTolerated(Commitments commitments, List<Update> unsigned, int feerate, ChannelPolicy policy) {
-        boolean makesDust = !commitments.params().format().hasAnchors() && feerate > commitments.feeratePerKw();
+        boolean makesDust = commitments.params().format().htlcPaysFee() && feerate > commitments.feeratePerKw();
         return isTolerated(commitments, unsigned, feerate,
                 makesDust ? policy.maxDustExposureMsat() : TOLERATED_MSAT);
     }

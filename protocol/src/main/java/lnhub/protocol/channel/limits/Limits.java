@@ -247,7 +247,7 @@ public final class Limits {
      */
     private static long minersMsat(Commitments commitments, Tally local) {
         return local.dearerFeesWithoutHoldersHtlcsMsat()
-                + (commitments.params().format().hasAnchors() ? 0 : local.dustMsat());
+                + (commitments.params().format().htlcPaysFee() ? local.dustMsat() : 0);
     }
 
     private static Optional<String> feeFault(Commitments commitments, UnsignedUpdates link, Tally next,
@@ -265,8 +265,8 @@ public final class Limits {
         }
         // With anchors a rate costs our HTLCs nothing. The peer need not have known of them, and isUnpaid sees to it
         // that they are paid for well enough.
-        long leftMsat = next.toOtherMsat() - (commitments.params().format().hasAnchors()
-                ? next.feesWithoutHoldersHtlcsMsat() : next.feesMsat(1, 0));
+        long leftMsat = next.toOtherMsat() - (commitments.params().format().htlcPaysFee()
+                ? next.feesMsat(1, 0) : next.feesWithoutHoldersHtlcsMsat());
         if (leftMsat < 0 || Math.max(leftMsat, next.toHolderMsat()) < highestDustMsat(commitments.params())) {
             return Optional.of("the funder cannot pay " + rate);
         }
@@ -309,7 +309,7 @@ public final class Limits {
     /** No more is on its way than an honest peer may cross; a tenth is left for HTLCs of its own. */
     private static boolean mayBecomeDust(Update.Add add, Commitments commitments, List<Update> proposed,
             ChannelPolicy policy) {
-        if (commitments.params().format().hasAnchors()) {
+        if (!commitments.params().format().htlcPaysFee()) {
             return false;
         }
         Tally dearest = raised(commitments, proposed, policy.maxFeeratePerKw());
@@ -347,7 +347,7 @@ public final class Limits {
      * its slots while HTLCs of ours are on their way: our commitment lacks those and is paid for, so it is taken.
      */
     static long crowdedFeerate(ChannelParams params, Tally remote) {
-        return !params.funder() || params.format().hasAnchors() ? Long.MAX_VALUE : remote.toOtherMsat()
+        return !params.funder() || params.format().allowsCpfp() ? Long.MAX_VALUE : remote.toOtherMsat()
                 / params.format().commitmentWeight(remote.otherHtlcs() + params.local().maxAcceptedHtlcs());
     }
 
@@ -362,7 +362,7 @@ public final class Limits {
      */
     private static int lowestFeerate(Commitments commitments, UnsignedUpdates link, int before, LimitContext context) {
         int relayed = context.mempoolMinimum();
-        if (commitments.params().format().hasAnchors() || before < relayed) {
+        if (commitments.params().format().allowsCpfp() || before < relayed) {
             return context.policy().minFeeratePerKw();
         }
         return paidForMsat(commitments, link) > crossingMsat(context.policy())

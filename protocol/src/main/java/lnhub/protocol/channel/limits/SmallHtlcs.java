@@ -41,10 +41,10 @@ public final class SmallHtlcs {
         // That is how long there is for a claim once a silent peer's channel is closed.
         long feeratePerKw = context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY);
         // A claim may cost half of what it takes.
-        long leastMsat = format.hasAnchors() ? 2 * feeratePerKw * format.htlcTxWeight(false)
+        long leastMsat = !format.htlcPaysFee() ? 2 * feeratePerKw * format.htlcTxWeight(false)
                 : leastWithoutAnchorsMsat(commitments, link.proposed(), context);
         this.aloneMsat = aloneMsat(leastMsat, commitments, context);
-        this.outputMsat = format.hasAnchors()
+        this.outputMsat = format.allowsCpfp()
                 ? feeratePerKw * (format.commitmentWeight(1) - format.commitmentWeight(0)) : 0;
         this.dustMsat = dustMsat(commitments);
         this.mostMsat = context.policy().maxDustExposureMsat();
@@ -62,7 +62,7 @@ public final class SmallHtlcs {
      * whole transaction, with a coin and its change.
      */
     private static long aloneMsat(long leastMsat, Commitments commitments, LimitContext context) {
-        return !commitments.params().format().hasAnchors() ? leastMsat : leastMsat
+        return commitments.params().format().htlcPaysFee() ? leastMsat : leastMsat
                 + 2L * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY)
                         * (ClaimWeight.FRAME_WEIGHT + FeeInput.P2WPKH_WEIGHT);
     }
@@ -101,7 +101,7 @@ public final class SmallHtlcs {
     private static long payable(Commitments commitments, LimitContext context) {
         CommitmentFormat format = commitments.params().format();
         long reserveSat = context.policy().claimReserveSat();
-        if (!format.hasAnchors() || reserveSat == 0) {
+        if (format.htlcPaysFee() || reserveSat == 0) {
             return Long.MAX_VALUE;
         }
         long knownSat = context.claimSat(ClaimWeight.of(commitments));
@@ -154,7 +154,7 @@ public final class SmallHtlcs {
     /** Below it not even together with others. */
     private static long leastOfferedMsat(Commitments commitments, LimitContext context) {
         CommitmentFormat format = commitments.params().format();
-        return !format.hasAnchors() ? leastWithoutAnchorsMsat(commitments, List.of(), context)
+        return format.htlcPaysFee() ? leastWithoutAnchorsMsat(commitments, List.of(), context)
                 : 2L * context.feerateWithin().applyAsInt(FeePolicy.SECURITY_DELAY) * format.htlcTxWeight(true);
     }
 
