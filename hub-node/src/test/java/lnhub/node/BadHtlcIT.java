@@ -179,7 +179,7 @@ class BadHtlcIT {
         for (Bytes32 secret : List.of(HASH, Bytes32.ZEROES)) {
             TestPeer liar = hostile.peerWithChannel();
             Bytes32 channelId = liar.channel().channelId().orElseThrow();
-            OutPoint funding = liar.channel().live().funded().params().funding();
+            OutPoint funding = liar.channel().live().funded().funding().outPoint();
             liar.channel().tamper(message -> message instanceof RevokeAndAck revoke
                     ? new RevokeAndAck(channelId, secret, revoke.nextPerCommitmentPoint(), TlvStream.EMPTY) : message);
             liar.channel().offer(ABOVE_DUST_MSAT, HASH, expiry(), ONION);

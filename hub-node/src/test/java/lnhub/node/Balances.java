@@ -14,7 +14,7 @@ record Balances(Map<String, Commitments> channels) {
 
     static Balances of(HubNode node) {
         return new Balances(live(node).stream().map(state -> state.funded().commitments()).collect(
-                Collectors.toMap(commitments -> name(commitments.params().funding()), c -> c, (a, b) -> b,
+                Collectors.toMap(commitments -> name(commitments.funding().outPoint()), c -> c, (a, b) -> b,
                         TreeMap::new)));
     }
 
@@ -42,6 +42,6 @@ record Balances(Map<String, Commitments> channels) {
     }
 
     long capacityMsat() {
-        return channels.values().stream().mapToLong(c -> c.params().capacitySat() * 1000).sum();
+        return channels.values().stream().mapToLong(c -> c.funding().capacitySat() * 1000).sum();
     }
 }

@@ -103,7 +103,7 @@ final class FloodProof {
         ofHub.channels().forEach((name, end) -> {
             assertThat(ends.get(name).channels().get(name).localMsat()).as("the ends of " + name)
                     .isEqualTo(end.remoteMsat());
-            assertThat(end.localMsat() + end.remoteMsat()).isEqualTo(end.params().capacitySat() * 1000);
+            assertThat(end.localMsat() + end.remoteMsat()).isEqualTo(end.funding().capacitySat() * 1000);
         });
         assertThat(ofHub.channels()).hasSize(channels);
     }

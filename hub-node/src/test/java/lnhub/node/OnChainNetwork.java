@@ -100,7 +100,7 @@ final class OnChainNetwork implements AutoCloseable {
 
     private void deepForCarol(OutPoint funding) {
         carol.fundingDeep(Await.value("carol's channel", () -> Balances.live(bob).stream()
-                .filter(state -> state.funded().params().funding().equals(funding))
+                .filter(state -> state.funded().funding().outPoint().equals(funding))
                 .findFirst().flatMap(state -> state.funded().shortChannelId())));
     }
 
@@ -316,7 +316,7 @@ final class OnChainNetwork implements AutoCloseable {
     }
 
     static boolean isLive(HubNode node, OutPoint funding) {
-        return Balances.live(node).stream().map(Live::funded).anyMatch(f -> f.params().funding().equals(funding));
+        return Balances.live(node).stream().map(Live::funded).anyMatch(f -> f.funding().outPoint().equals(funding));
     }
 
     @Override

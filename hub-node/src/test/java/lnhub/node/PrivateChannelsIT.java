@@ -109,7 +109,7 @@ class PrivateChannelsIT {
     }
 
     private OutPoint funding() {
-        return hub.assembly().actors().directory().all().iterator().next().params().funding();
+        return hub.assembly().actors().directory().all().iterator().next().funding().outPoint();
     }
 
     @Test

@@ -18,6 +18,7 @@ import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -46,10 +47,11 @@ class ReserveAfterFewerSlotsTest {
 
     private static NodeChannel withSlots(int slots) {
         PublicKey key = PrivateKey.wrap(Hashes.sha256(new byte[1]).toArray()).publicKey();
-        SideParams side = new SideParams(new Basepoints(key, key, key, key, key), 354, 10_000_000_000L, 100_000, 1,
+        SideParams side = new SideParams(new Basepoints(key, key, key, key), 354, 10_000_000_000L, 100_000, 1,
                 144, slots, Optional.empty());
         ChannelParams params = new ChannelParams(REF, Bytes32.ZEROES, key, key, true, true, CommitmentFormat.ANCHORS,
-                new OutPoint(Bytes32.ZEROES, 0), 10_000_000, side, side, 3, true, Bytes.EMPTY);
-        return new NodeChannel(REF, params, ShortChannelId.of(500, 1, 0), Optional.empty(), true, 0, slots, POLICY);
+                side, side, 3, true, Bytes.EMPTY);
+        return new NodeChannel(REF, params, new FundingOutput(new OutPoint(Bytes32.ZEROES, 0), 10_000_000, key, key),
+                ShortChannelId.of(500, 1, 0), Optional.empty(), true, 0, slots, POLICY);
     }
 }

@@ -21,7 +21,7 @@ import lnhub.node.config.Networks;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Relay;
-import lnhub.protocol.channel.commitment.LocalSigner;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.HandshakeFailed;
 import lnhub.protocol.crypto.Hashes;
@@ -345,7 +345,7 @@ final class TestPeer implements AutoCloseable {
                 new Relay.Choice.Decline(new FailureMessage.UnknownNextPeer());
         return new Context(nodeId(), height.getAsInt(), height.getAsInt(), 0, System.currentTimeMillis(), PER_KW,
                 new Feerates(), CHAIN, ChannelPolicy.DEFAULT,
-                new LocalSigner(ChannelKeys.derive(seed, ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE))),
+                new LocalChannelSigner(ChannelKeys.derive(seed, ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE))),
                 new OnionKey(new LocalNodeSigner(key)), nowhere, Optional.of(CLOSE_SCRIPT));
     }
 

@@ -7,7 +7,7 @@ import lnhub.protocol.channel.AwaitingSignature;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
@@ -19,34 +19,30 @@ import lnhub.protocol.units.ShortChannelId;
  * @param openedAtHeight block height when the channel was made
  * @param addresses of the peer, the best one first
  */
-public record SavedChannel(ChannelParams params, Optional<ShortChannelId> place, int openedAtHeight,
-        List<PeerCommand.Address> addresses) {
-
+public record SavedChannel(ChannelParams params, FundingOutput funding, Optional<ShortChannelId> place,
+        int openedAtHeight, List<PeerCommand.Address> addresses) {
     /** Whether something of ours may be in it. Of channels that others open that is so once their funding is there. */
     public static boolean isWorthIt(Live state) {
         return !(state instanceof AwaitingSignature) && !state.funded().awaitsFunding();
     }
 
     public static SavedChannel of(Live state, List<PeerCommand.Address> addresses) {
-        return new SavedChannel(state.funded().params(), state.funded().shortChannelId(),
+        return new SavedChannel(state.funded().params(), state.funded().funding().output(),
+                state.funded().shortChannelId(),
                 state.funded().openedAtHeight(), addresses);
     }
 
     /** @param earlier the same in an earlier backup: where its peer was then is better than nothing */
     public SavedChannel after(Optional<SavedChannel> earlier) {
         return !addresses.isEmpty() || earlier.isEmpty() ? this
-                : new SavedChannel(params, place, openedAtHeight, earlier.get().addresses);
+                : new SavedChannel(params, funding, place, openedAtHeight, earlier.get().addresses);
     }
 
     public ChannelRef ref() {
         return params.ref();
     }
 
-    public OutPoint funding() {
-        return params.funding();
-    }
-
     public Command.Restore restore() {
-        return new Command.Restore(params, place, openedAtHeight);
+        return new Command.Restore(params, funding, place, openedAtHeight);
     }
 }

@@ -32,6 +32,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ErrorMessage;
+import lnhub.routing.forward.RelayPolicy;
 
 /** Does what decisions want done. Nothing here decides anything. */
 final class ChannelEffects {
@@ -130,9 +131,11 @@ final class ChannelEffects {
         ChannelParams params = live.funded().params();
         boolean spent = live instanceof OnChain ended && ended.spentBy().isPresent();
         if (params.announced() && !live.mayForwardLater() && !spent) {
-            live.funded().shortChannelId().ifPresent(id -> tellGossip(new NodeChannel(ref, params, id,
+            RelayPolicy wanted = services.node().channels().policy(ref);
+            live.funded().shortChannelId().ifPresent(id -> tellGossip(new NodeChannel(ref, params,
+                    live.funded().funding().output(), id,
                     live.funded().remoteAlias(), false, 0, 0,
-                    NodeChannel.possible(services.node().channels().policy(ref), params))));
+                    wanted).with(wanted)));
         }
     }
 
@@ -159,7 +162,7 @@ final class ChannelEffects {
         services.node().channels().seen(ref).ifPresent(seen -> {
             if (asleep && seen.state() instanceof Live live) {
                 services.node().localEntities().fallenAsleep().put(ref,
-                        new WakeTable.Sleeper(ref.toHex(), seen.revision(), live.funded().params().funding()));
+                        new WakeTable.Sleeper(ref.toHex(), seen.revision(), live.funded().funding().outPoint()));
             }
         });
         services.chain().watcher().tell(asleep ? new ChainWatcher.Sleeps(ref) : new ChainWatcher.Blocks(ref));
@@ -174,7 +177,7 @@ final class ChannelEffects {
     void tellGossip(NodeChannel channel) {
         ChannelParams params = channel.params();
         services.node().gossip().tell(new GossipCommand.LocalChannelUpdate(ref, channel.shortChannelId(),
-                channel.remoteAlias(), channel.peer(), params.capacitySat(), params.announced(),
+                channel.remoteAlias(), channel.peer(), channel.funding().capacitySat(), params.announced(),
                 channel.usable(), channel.policy(), peer.connection(),
                 services.node().channels().disabled().contains(ref)));
     }

@@ -40,7 +40,7 @@ import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Unfunded;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.CommitmentSigned;
 
@@ -57,7 +57,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     private final Consumer<ActorRef<ChannelCommand>> passivate;
     private final Backlog<ChannelCommand, Event.Recorded, ChannelState> backlog;
     private final long incarnation;
-    private final Signer signer;
+    private final ChannelSigner signer;
     private final ChannelEffects effects;
     private Link link = Link.DOWN;
     private boolean hasWritten;

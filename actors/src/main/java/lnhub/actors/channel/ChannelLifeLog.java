@@ -17,6 +17,7 @@ import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.transactions.OutPoint;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +43,7 @@ public final class ChannelLifeLog {
     private static Optional<String> step(ChannelState state) {
         return Optional.ofNullable(switch (state) {
             case Unfunded _, AwaitingSignature _ -> null;
-            case AwaitingReady opening -> "is pending: " + opening.funded().params().capacitySat() + " sat, opened by "
+            case AwaitingReady opening -> "is pending: " + opening.funded().funding().capacitySat() + " sat, opened by "
                     + side(opening.funded().params().funder());
             case Normal open -> open.funded().localShutdownFirst().map(local ->
                     "is closing cooperatively, as " + (local ? "we" : "the peer") + " asked").orElse("is open");
@@ -75,10 +76,12 @@ public final class ChannelLifeLog {
     /** A closed channel has forgotten its short channel id. */
     private static String ids(ChannelState before, ChannelState after) {
         ChannelParams params = after instanceof Live live ? live.funded().params() : ((Closed) after).params();
+        OutPoint funding = after instanceof Live live ? live.funded().funding().outPoint()
+                : ((Closed) after).funding().outPoint();
         String scid = Stream.of(after, before).flatMap(state -> state instanceof Live live
                 ? live.funded().shortChannelId().stream() : Stream.empty()).findFirst()
                 .map(id -> " (" + id + ", " + Long.toUnsignedString(id.value()) + ")").orElse("");
-        return params.funding().txid().reversed() + ":" + params.funding().index() + scid + " with peer "
+        return funding.txid().reversed() + ":" + funding.index() + scid + " with peer "
                 + params.remoteNodeId();
     }
 }

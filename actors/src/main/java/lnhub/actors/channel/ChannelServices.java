@@ -16,7 +16,7 @@ import lnhub.actors.gossip.GossipCommand;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.channel.Relay;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
@@ -32,7 +32,7 @@ public record ChannelServices(Identity identity, Settings settings, ChainAccess 
         Tables tables) {
 
     /** The world as one channel's next decision sees it. */
-    Context context(ChannelRef ref, Signer signer, int followedSince, Optional<Bytes> walletScript) {
+    Context context(ChannelRef ref, ChannelSigner signer, int followedSince, Optional<Bytes> walletScript) {
         ChainView view = chain.view();
         return new Context(identity.nodeId(), view.height(), view.heightForDeadlines(), followedSince,
                 settings.clock().millis(), settings.steady().millis(), view.feeratePerKw(), view, identity.chainHash(),
@@ -42,7 +42,7 @@ public record ChannelServices(Identity identity, Settings settings, ChainAccess 
 
     /** Who we are to the peer. */
     public record Identity(PublicKey nodeId, Bytes32 chainHash, Context.NodeKey nodeKey,
-            Function<ChannelRef, Signer> signers) {
+            Function<ChannelRef, ChannelSigner> signers) {
     }
 
     /**

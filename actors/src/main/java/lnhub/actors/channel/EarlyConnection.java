@@ -64,7 +64,7 @@ final class EarlyConnection {
     private static boolean needsNoAnswer(ChannelState state, ChannelCommand.FromPeer from) {
         return from.number() == 1 && from.message() instanceof ChannelReestablish theirs && state instanceof Live live
                 && (theirs.nextCommitmentNumber() == 0
-                        || theirs.nextRevocationNumber() > live.funded().commitments().local().number());
+                        || theirs.nextRevocationNumber() > live.funded().commitments().localNumber());
     }
 
     void answered() {

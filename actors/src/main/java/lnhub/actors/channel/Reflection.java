@@ -25,9 +25,9 @@ final class Reflection {
         if (decision.events().isEmpty() || !(decision.events().getFirst() instanceof Event.FundingSignedSent signed)) {
             return false;
         }
-        PublicKey theirs = signed.params().remote().basepoints().funding();
+        PublicKey theirs = signed.funding().remoteKey();
         return services.node().localEntities().reflection().isOurs(theirs, services.node().channels().mayBeFunding(),
-                ref -> services.identity().signers().apply(ref).basepoints().funding());
+                ref -> services.identity().signers().apply(ref).fundingKey());
     }
 
     boolean isOurs(PublicKey key, Stream<ChannelRef> channels, Function<ChannelRef, PublicKey> derive) {

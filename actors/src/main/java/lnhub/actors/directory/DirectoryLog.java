@@ -27,8 +27,6 @@ import lnhub.actors.forward.ChannelStateChanges;
 import lnhub.actors.messages.Entities;
 import lnhub.persistence.tables.ChannelClosings;
 import lnhub.persistence.tables.ChannelDirectory;
-import lnhub.protocol.channel.AwaitingReady;
-import lnhub.protocol.channel.AwaitingSignature;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Live;
@@ -37,8 +35,9 @@ import lnhub.protocol.channel.OnChainBalances;
 import lnhub.protocol.channel.Resolution;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
@@ -85,7 +84,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     private final Chain chain;
     private final ChainView view;
     private final ClosingListeners closingListeners;
-    private final Function<ChannelRef, Signer> signers;
+    private final Function<ChannelRef, ChannelSigner> signers;
     private final Duration retry;
     private final TimerScheduler<Message> timers;
     /** Ends whose last write has failed, and may have been done all the same. */
@@ -100,7 +99,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
      * @param retry how long after a failure it is tried again
      */
     public static Behavior<Message> create(Tables tables, Chain chain, ChainView view,
-            ClosingListeners closingListeners, Function<ChannelRef, Signer> signers, Consumer<ChannelRef> wake,
+            ClosingListeners closingListeners, Function<ChannelRef, ChannelSigner> signers, Consumer<ChannelRef> wake,
             Duration retry) {
         return Behaviors.<Message>supervise(Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             wakeOpen(tables.directory(), wake);
@@ -119,7 +118,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     }
 
     private DirectoryLog(Tables tables, Chain chain, ChainView view, ClosingListeners closingListeners,
-            Function<ChannelRef, Signer> signers, Duration retry, ActorContext<Message> context,
+            Function<ChannelRef, ChannelSigner> signers, Duration retry, ActorContext<Message> context,
             TimerScheduler<Message> timers) {
         super(context);
         this.tables = tables;
@@ -229,7 +228,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
         if (known.isPresent()) {
             ended(change, closed, known);
         } else if (sought.add(change.ref())) {
-            getContext().pipeToSelf(ClosingTransactions.find(chain, closed.params().funding(), view.height()),
+            getContext().pipeToSelf(ClosingTransactions.find(chain, closed.funding().outPoint(), view.height()),
                     (spender, failure) -> failure == null ? new Found(change, spender) : new NotFound(change, failure));
         }
     }
@@ -292,8 +291,8 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
             localShutdownFirst = tables.closings().get(change.ref().toHex())
                     .flatMap(ChannelClosings.Closing::localShutdownFirst);
         }
-        return new ChannelClosings.Closing(change.ref().toHex(), change.revision(), params.funding(),
-                params.remoteNodeId(), id, params.capacitySat(), params.funder(), kind.name(), txid, height,
+        return new ChannelClosings.Closing(change.ref().toHex(), change.revision(), funding(change).outPoint(),
+                params.remoteNodeId(), id, funding(change).capacitySat(), params.funder(), kind.name(), txid, height,
                 settledSat, ended, localShutdownFirst, resolutions(change));
     }
 
@@ -311,6 +310,11 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     private static ChannelDirectory.Listing listing(ChannelStateChanges.Change change, ChannelParams params,
             Optional<ShortChannelId> id, String state, boolean closed) {
         return new ChannelDirectory.Listing(change.ref().toHex(), change.revision(), params.channelId(),
-                params.remoteNodeId(), id, params.capacitySat(), state, closed);
+                params.remoteNodeId(), id, funding(change).capacitySat(), state, closed);
+    }
+
+    private static FundingOutput funding(ChannelStateChanges.Change change) {
+        return change.after() instanceof Live live ? live.funded().funding().output()
+                : ((Closed) change.after()).funding();
     }
 }

@@ -31,6 +31,6 @@ record Hosted(NodeChannels channels, Connections connections, ProcessorUse proce
     }
 
     private static boolean isFundedBy(NodeChannels.Seen seen, OutPoint funding) {
-        return seen.state() instanceof Live live && live.funded().params().funding().equals(funding);
+        return seen.state() instanceof Live live && live.funded().funding().outPoint().equals(funding);
     }
 }

@@ -43,8 +43,8 @@ final class Signals {
         for (ShownChannel shown : states) {
             if (shown.state() instanceof Normal normal) {
                 channels.get(shown.ref()).ifPresent(channel -> open.add(new Open(channel, new PeerSignals.Channel(
-                        channel.ref(), channel.params().capacitySat() * 1000, balanceMsat(normal),
-                        NodeChannel.largestHtlcMsat(channel.params()), channel.policy(),
+                        channel.ref(), channel.funding().capacitySat() * 1000, balanceMsat(normal),
+                        channel.largestHtlcMsat(), channel.policy(),
                         channels.stored(channel.ref()).map(Signals::control).orElse(Control.DEFAULT)))));
             }
         }

@@ -16,7 +16,7 @@ final class CarriedByChannel {
     /** A channel that moves to another process is not seen for a moment, and goes on with its count after it. */
     private static final int REMEMBERED = 10 * NAMED;
     private static final Comparator<NodeChannel> SMALLEST_FIRST = Comparator
-            .<NodeChannel>comparingLong(channel -> channel.params().capacitySat()).thenComparing(NodeChannel::ref);
+            .<NodeChannel>comparingLong(channel -> channel.funding().capacitySat()).thenComparing(NodeChannel::ref);
 
     private final CarriedCount others = new CarriedCount();
     private final Map<ChannelRef, CarriedCount> remembered = new LinkedHashMap<>(16, 0.75f, true) {

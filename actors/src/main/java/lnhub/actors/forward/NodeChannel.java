@@ -3,6 +3,7 @@ package lnhub.actors.forward;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.forward.RelayPolicy;
@@ -15,7 +16,7 @@ import lnhub.routing.forward.RelayPolicy;
  * @param freeSlots how many more HTLCs it could offer
  * @param policy what we ask for relaying through it, as its channel_update says
  */
-public record NodeChannel(ChannelRef ref, ChannelParams params, ShortChannelId shortChannelId,
+public record NodeChannel(ChannelRef ref, ChannelParams params, FundingOutput funding, ShortChannelId shortChannelId,
         Optional<ShortChannelId> remoteAlias, boolean usable, long sendableMsat, int freeSlots, RelayPolicy policy) {
 
     public PublicKey peer() {
@@ -32,24 +33,26 @@ public record NodeChannel(ChannelRef ref, ChannelParams params, ShortChannelId s
     }
 
     NodeChannel with(boolean usable, long sendableMsat, int freeSlots) {
-        return new NodeChannel(ref, params, shortChannelId, remoteAlias, usable, sendableMsat, freeSlots, policy);
+        return new NodeChannel(ref, params, funding, shortChannelId, remoteAlias, usable, sendableMsat, freeSlots,
+                policy);
     }
 
-    NodeChannel with(RelayPolicy wanted) {
-        return new NodeChannel(ref, params, shortChannelId, remoteAlias, usable, sendableMsat, freeSlots,
-                possible(wanted, params));
+    /** With the part of this policy that it can keep. */
+    public NodeChannel with(RelayPolicy wanted) {
+        return new NodeChannel(ref, params, funding, shortChannelId, remoteAlias, usable, sendableMsat, freeSlots,
+                possible(wanted));
     }
 
     /** The largest HTLC that this channel can ever offer: its capacity, and what the peer lets be in flight. */
-    public static long largestHtlcMsat(ChannelParams params) {
-        long capacityMsat = params.capacitySat() * 1000;
+    public long largestHtlcMsat() {
+        long capacityMsat = funding.capacitySat() * 1000;
         long inFlightMsat = params.remote().maxHtlcValueInFlightMsat();
         return inFlightMsat < 0 ? capacityMsat : Math.min(capacityMsat, inFlightMsat);
     }
 
     /** What is wanted within what the channel can carry (BOLT 7, "The channel_update Message"). */
-    public static RelayPolicy possible(RelayPolicy wanted, ChannelParams params) {
+    public RelayPolicy possible(RelayPolicy wanted) {
         return wanted.between(Math.max(wanted.htlcMinimumMsat(), params.remote().htlcMinimumMsat()),
-                Math.min(wanted.htlcMaximumMsat(), largestHtlcMsat(params)));
+                Math.min(wanted.htlcMaximumMsat(), largestHtlcMsat()));
     }
 }

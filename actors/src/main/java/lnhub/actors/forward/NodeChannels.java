@@ -226,9 +226,10 @@ public final class NodeChannels {
 
     private NodeChannel channel(ChannelRef ref, Normal normal, boolean connected) {
         Capacity capacity = Capacity.of(normal);
-        return new NodeChannel(ref, normal.funded().params(), normal.funded().routingId().orElseThrow(),
+        return new NodeChannel(ref, normal.funded().params(), normal.funded().funding().output(),
+                normal.funded().routingId().orElseThrow(),
                 normal.funded().remoteAlias(), connected && capacity.open(), capacity.sendableMsat(),
-                capacity.freeSlots(), NodeChannel.possible(policy(ref), normal.funded().params()));
+                capacity.freeSlots(), policy(ref)).with(policy(ref));
     }
 
     /** After what is known of this channel was written. */
@@ -328,7 +329,7 @@ public final class NodeChannels {
             return;
         }
         // The channel may show the new one already, when its host has told of it first.
-        get(ref).ifPresent(channel -> formerPolicies.ended(ref, NodeChannel.possible(before, channel.params())));
+        get(ref).ifPresent(channel -> formerPolicies.ended(ref, channel.possible(before)));
         remote.setPolicy(ref, policy);
         boolean here = open.computeIfPresent(ref, (key, channel) -> channel.with(policy)) != null;
         show(ref, false);

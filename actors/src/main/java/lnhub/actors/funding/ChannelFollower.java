@@ -16,7 +16,6 @@ import lnhub.persistence.tables.ChannelClosings;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Live;
-import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ChannelRef;
 
@@ -80,14 +79,10 @@ public final class ChannelFollower {
 
     private boolean isFundedByUs(ChannelState state) {
         return switch (state) {
-            case Live live -> isFundedByUs(live.funded().params());
-            case Closed closed -> isFundedByUs(closed.params());
+            case Live live -> live.funded().params().funder() && live.funded().funding().outPoint().equals(funding);
+            case Closed closed -> closed.params().funder() && closed.funding().outPoint().equals(funding);
             default -> false;
         };
-    }
-
-    private boolean isFundedByUs(ChannelParams params) {
-        return params.funder() && params.funding().equals(funding);
     }
 
     private void seen(ChannelRef channel, ChannelState state) {

@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import lnhub.actors.directory.ShownChannel;
+import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Live;
-import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.transactions.FundingScript;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 
@@ -37,7 +37,7 @@ public final class FundingAddresses {
     /** Whether it pays to such a script, or to that of a channel we opened, with an output that no channel spends. */
     boolean lacksChannel(ChainTransaction transaction, List<ShownChannel> all) {
         Set<Bytes> ofChannels = and(opened(all));
-        Set<OutPoint> fundings = opened(all).map(ChannelParams::funding).collect(Collectors.toSet());
+        Set<OutPoint> fundings = opened(all).map(FundingOutput::outPoint).collect(Collectors.toSet());
         return IntStream.range(0, transaction.outputs().size()).anyMatch(index ->
                 ofChannels.contains(transaction.outputs().get(index).scriptPubkey())
                         && !fundings.contains(transaction.outPoint(index)));
@@ -45,22 +45,21 @@ public final class FundingAddresses {
 
     /** These scripts, and those of the channels, whoever has opened them. */
     Set<Bytes> with(List<ShownChannel> all) {
-        return and(live(all));
+        return and(live(all).map(funded -> funded.funding().output()));
     }
 
-    private synchronized Set<Bytes> and(Stream<ChannelParams> channels) {
+    private synchronized Set<Bytes> and(Stream<FundingOutput> channels) {
         Set<Bytes> ofChannels = new HashSet<>(scripts);
-        channels.forEach(params -> ofChannels.add(FundingScript.scriptPubkey(
-                params.local().basepoints().funding(), params.remote().basepoints().funding())));
+        channels.forEach(output -> ofChannels.add(output.scriptPubkey()));
         return ofChannels;
     }
 
-    private static Stream<ChannelParams> opened(List<ShownChannel> all) {
-        return live(all).filter(ChannelParams::funder);
+    private static Stream<FundingOutput> opened(List<ShownChannel> all) {
+        return live(all).filter(funded -> funded.params().funder()).map(funded -> funded.funding().output());
     }
 
-    private static Stream<ChannelParams> live(List<ShownChannel> all) {
+    private static Stream<Funded> live(List<ShownChannel> all) {
         return all.stream().map(ShownChannel::state).filter(Live.class::isInstance)
-                .map(state -> ((Live) state).funded().params());
+                .map(state -> ((Live) state).funded());
     }
 }

@@ -115,7 +115,7 @@ public final class UnpublishedFunding {
                     return null;
                 })).thenCompose(nothing -> AwakeChannels.inEveryProcess(services)).thenAccept(channels -> {
                     if (channels.stream().anyMatch(channel -> channel.state() instanceof Live live
-                            && live.funded().params().funding().txid().equals(funding.txid())
+                            && live.funded().funding().outPoint().txid().equals(funding.txid())
                             && live.funded().fundingTx().isPresent())) {
                         throw Refusals.precondition("another channel of this node publishes the transaction that pays"
                                 + " for both");

@@ -34,7 +34,7 @@ public final class ChannelReports {
      */
     private void connection(ChannelRef ref, boolean connected) {
         channels.seen(ref).map(NodeChannels.Seen::state).filter(ChannelReports::isOpen).ifPresent(state ->
-                feed.accept(new ChannelNews.Active(((Normal) state).funded().params().funding(), connected)));
+                feed.accept(new ChannelNews.Active(((Normal) state).funded().funding().outPoint(), connected)));
     }
 
     private static boolean isOpen(ChannelState state) {
@@ -46,14 +46,14 @@ public final class ChannelReports {
         if (change.before().isEmpty()) {
             // Nobody may have heard that it was recorded, and it publishes its funding now: a backup must have it.
             if (change.after() instanceof AwaitingReady woken && woken.funded().params().funder()) {
-                feed.accept(new ChannelNews.Pending(woken.funded().params().funding()));
+                feed.accept(new ChannelNews.Pending(woken.funded().funding().outPoint()));
             }
             return;
         }
         ChannelState before = change.before().get();
         ChannelState after = change.after();
         if (after instanceof AwaitingReady opening && !(before instanceof AwaitingReady)) {
-            feed.accept(new ChannelNews.Pending(opening.funded().params().funding()));
+            feed.accept(new ChannelNews.Pending(opening.funded().funding().outPoint()));
         } else if (after instanceof Normal && !(before instanceof Normal)) {
             shown(change).ifPresent(channel -> feed.accept(new ChannelNews.Opened(channel)));
         } else if (after instanceof OnChain ended && ended.spentBy().isPresent() && !ended.spentBy().equals(
@@ -64,7 +64,7 @@ public final class ChannelReports {
             Normal open = (Normal) (isOpen(before) ? before : after);
             boolean connected = channels.seen(change.ref()).map(NodeChannels.Seen::connected).orElse(false);
             if (isOpen(before) || connected) {
-                feed.accept(new ChannelNews.Active(open.funded().params().funding(), isOpen(after)));
+                feed.accept(new ChannelNews.Active(open.funded().funding().outPoint(), isOpen(after)));
             }
         }
     }

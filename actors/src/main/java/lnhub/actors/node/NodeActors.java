@@ -119,8 +119,8 @@ import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.FundeeTerms;
-import lnhub.protocol.channel.commitment.LocalSigner;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
@@ -383,9 +383,9 @@ public final class NodeActors {
                 .withSettings(ClusterShardingSettings.create(system).withRememberEntities(true)), moves));
     }
 
-    public Signer signer(ChannelRef ref) {
+    public ChannelSigner signer(ChannelRef ref) {
         Bytes path = ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE);
-        return new LocalSigner(ChannelKeys.derive(seed, path));
+        return new LocalChannelSigner(ChannelKeys.derive(seed, path));
     }
 
     public void tell(ChannelRef ref, Command command) {

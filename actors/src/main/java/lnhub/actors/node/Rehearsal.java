@@ -29,7 +29,7 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.Relay;
-import lnhub.protocol.channel.commitment.LocalSigner;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.limits.ChannelPolicy;
@@ -183,7 +183,7 @@ public final class Rehearsal {
             NodeSigner nodeSigner = new LocalNodeSigner(seed.nodeKey());
             context = new Context(nodeSigner.nodeId(), HEIGHT, HEIGHT, 0, 0, perKw, chain, HASH,
                     ChannelPolicy.DEFAULT,
-                    new LocalSigner(ChannelKeys.derive(seed, entropy.toBytes().slice(0, ChannelKeys.PATH_SIZE))),
+                    new LocalChannelSigner(ChannelKeys.derive(seed, entropy.toBytes().slice(0, ChannelKeys.PATH_SIZE))),
                     new OnionKey(nodeSigner), (htlc, payload, refused, height) -> new Relay.Choice.Via(ref),
                     Optional.empty());
         }

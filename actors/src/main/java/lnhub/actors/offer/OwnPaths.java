@@ -113,7 +113,7 @@ public record OwnPaths(Messenger messenger, Function<ShortChannelId, Optional<Ch
 
     /** An estimate that is good enough to rank channels by. */
     private static long receivableMsat(NodeChannel channel) {
-        return channel.params().capacitySat() * 1000 - channel.sendableMsat();
+        return channel.funding().capacitySat() * 1000 - channel.sendableMsat();
     }
 
     private boolean isPublic(Graph graph) {

@@ -111,7 +111,7 @@ final class BackupCalls implements ChannelBackupApi {
     }
 
     private Backup of(List<SavedChannel> channels) {
-        return new Backup(channels.stream().map(SavedChannel::funding).toList(), seal.seal(channels));
+        return new Backup(channels.stream().map(saved -> saved.funding().outPoint()).toList(), seal.seal(channels));
     }
 
     private CompletionStage<List<SavedChannel>> saved(List<Live> states) {
@@ -148,7 +148,7 @@ final class BackupCalls implements ChannelBackupApi {
 
     @Override
     public List<OutPoint> verify(Bytes backup) {
-        return open(backup).stream().map(SavedChannel::funding).toList();
+        return open(backup).stream().map(saved -> saved.funding().outPoint()).toList();
     }
 
     @Override
@@ -228,7 +228,7 @@ final class BackupCalls implements ChannelBackupApi {
     private static void requireNoneInUse(List<SavedChannel> channels, Map<ChannelRef, ChannelState> states) {
         channels.stream().filter(channel -> isInUse(states.get(channel.ref()))).findFirst().ifPresent(known -> {
             throw Refusals.precondition("this node knows every channel of the backup, and channel "
-                    + text(known.funding()) + " is in state " + states.get(known.ref()).name()
+                    + text(known.funding().outPoint()) + " is in state " + states.get(known.ref()).name()
                     + ": only a channel that it has lost can be restored");
         });
     }

@@ -55,8 +55,9 @@ final class ChannelQueries {
     static Channel channel(ShownChannel seen, Normal state, Map<ChannelRef, ShortChannelId> places) {
         ChannelParams params = state.funded().params();
         Balances balances = Balances.of(state);
-        return new Channel(params.funding(), state.funded().routingId(), params.remoteNodeId(), seen.connected(),
-                params.announced(), params.funder(), params.capacitySat(), balances.localMsat(),
+        return new Channel(state.funded().funding().outPoint(), state.funded().routingId(), params.remoteNodeId(),
+                seen.connected(),
+                params.announced(), params.funder(), state.funded().funding().capacitySat(), balances.localMsat(),
                 balances.remoteMsat(), balances.commitFeeSat(), params.format(), balances.commitWeight(),
                 balances.feeratePerKw(), balances.sentMsat(), balances.receivedMsat(), balances.commitmentNumber(),
                 balances.htlcs().stream().map(htlc -> htlc(htlc, places)).toList(),

@@ -17,7 +17,7 @@ import lnhub.protocol.channel.MempoolSpends;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.PendingClaim;
 import lnhub.protocol.channel.PendingClaims;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
@@ -28,7 +28,7 @@ final class ClaimQueries {
 
     private final ApiServices services;
 
-    private record Now(int blockHeight, int followedSince, Context.Feerates feerates, Signer signer,
+    private record Now(int blockHeight, int followedSince, Context.Feerates feerates, ChannelSigner signer,
             Optional<Bytes> walletScript, int cltvExpiryDelta) implements ClaimContext {
     }
 

@@ -74,7 +74,7 @@ final class GraphQueries {
 
     static GraphEdge edge(Channel channel, ApiServices services) {
         ShortChannelId id = channel.shortChannelId();
-        return new GraphEdge(id, services.channels().all().get(id).map(ours -> ours.params().funding())
+        return new GraphEdge(id, services.channels().all().get(id).map(ours -> ours.funding().outPoint())
                 .or(() -> services.network().fundings().funding(id)), channel.nodeId(0), channel.nodeId(1),
                 channel.capacitySat(), channel.direction(0).map(Direction::update).map(GraphQueries::policy),
                 channel.direction(1).map(Direction::update).map(GraphQueries::policy));

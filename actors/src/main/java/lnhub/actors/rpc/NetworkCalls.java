@@ -64,7 +64,7 @@ final class NetworkCalls implements NetworkApi {
                 .filter(ours -> graph.channel(ours.shortChannelId()).isEmpty()).toList();
         return CompletableFuture.completedFuture(new NetworkNode(node, channels.size() + hidden.size(),
                 channels.stream().mapToLong(GraphEdge::capacitySat).sum()
-                        + hidden.stream().mapToLong(ours -> ours.params().capacitySat()).sum(), channels));
+                        + hidden.stream().mapToLong(ours -> ours.funding().capacitySat()).sum(), channels));
     }
 
     /** A node that has no public channel yet is not in the graph. */
@@ -87,7 +87,7 @@ final class NetworkCalls implements NetworkApi {
     @Override
     public CompletionStage<GraphEdge> channel(OutPoint funding) {
         Stream<ShortChannelId> ours = services.channels().all().all().stream()
-                .filter(channel -> channel.params().funding().equals(funding)).map(NodeChannel::shortChannelId);
+                .filter(channel -> channel.funding().outPoint().equals(funding)).map(NodeChannel::shortChannelId);
         return channel(Stream.concat(ours, services.network().fundings().channel(funding).stream()).findFirst()
                 .orElseThrow(() -> Refusals.notFound("edge not found")));
     }
@@ -99,8 +99,8 @@ final class NetworkCalls implements NetworkApi {
         boolean first = self.compareTo(channel.peer()) < 0;
         Optional<Policy> ours = services.network().ownUpdates().apply(id).map(GraphQueries::policy);
         Optional<Policy> theirs = services.network().peerUpdates().apply(id).map(GraphQueries::policy);
-        return new GraphEdge(id, Optional.of(channel.params().funding()), first ? self : channel.peer(),
-                first ? channel.peer() : self, channel.params().capacitySat(), first ? ours : theirs,
+        return new GraphEdge(id, Optional.of(channel.funding().outPoint()), first ? self : channel.peer(),
+                first ? channel.peer() : self, channel.funding().capacitySat(), first ? ours : theirs,
                 first ? theirs : ours);
     }
 

@@ -104,8 +104,8 @@ final class NewsCalls implements NodeNews {
         ChannelParams params = state.funded().params();
         CloseKind kind = ClosingTransactions.expected(state).orElseThrow();
         ClosingTransactions.Spender spender = ClosingTransactions.spender(state).orElseThrow();
-        return new ClosedChannel(params.funding(), state.funded().routingId(), params.remoteNodeId(),
-                params.capacitySat(), spender.transaction().txid(), spender.height(),
+        return new ClosedChannel(state.funded().funding().outPoint(), state.funded().routingId(), params.remoteNodeId(),
+                state.funded().funding().capacitySat(), spender.transaction().txid(), spender.height(),
                 kind != CloseKind.COOPERATIVE ? 0
                         : ClosingTransactions.settledSat(spender.transaction(), state.funded().deliveryScript()),
                 kind, params.funder(), state.funded().localShutdownFirst(), services.facts().chainHash(), List.of());

@@ -36,7 +36,7 @@ import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.OnChainBalances;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.units.Bytes32;
@@ -106,7 +106,7 @@ final class PendingChannelQueries {
 
     private static Optional<Bytes32> awaitedFromPeer(ChannelState state) {
         return state instanceof Live live && live.funded().awaitsFunding() && !live.funded().params().funder()
-                ? Optional.of(live.funded().params().funding().txid()) : Optional.empty();
+                ? Optional.of(live.funded().funding().outPoint().txid()) : Optional.empty();
     }
 
     private CompletionStage<List<PendingChannel>> pending(List<ShownChannel> all) {
@@ -135,7 +135,7 @@ final class PendingChannelQueries {
         Funded funded = state.funded();
         ChannelParams params = funded.params();
         PendingState kind = kind(state).orElseThrow();
-        Signer signer = services.channels().signers().apply(params.ref());
+        ChannelSigner signer = services.channels().signers().apply(params.ref());
         Balances balances = Balances.of(state);
         long costsSat = params.funder() ? balances.commitFeeSat() + balances.anchorsSat() : 0;
         OnChainBalances onChain = switch (kind) {
@@ -147,7 +147,8 @@ final class PendingChannelQueries {
         Optional<ChainTransaction> close = mempool.close(state);
         // Strangers can have a thousand channels that they never fund, and commitments take time to build.
         boolean waits = kind == PendingState.WAITING_CLOSE && awaitedFromPeer(state).isEmpty();
-        return new PendingChannel(kind, params.funding(), params.remoteNodeId(), params.capacitySat(),
+        return new PendingChannel(kind, funded.funding().outPoint(), params.remoteNodeId(),
+                funded.funding().capacitySat(),
                 balances.localMsat(), balances.remoteMsat(), params.remote().channelReserveSat(),
                 params.local().channelReserveSat(), params.funder(), params.announced(), params.format(),
                 balances.commitFeeSat(), balances.commitWeight(), balances.feeratePerKw(),

@@ -52,14 +52,14 @@ final class PolicyCalls {
         List<PolicyFailure> failures = new ArrayList<>();
         Map<ChannelRef, RelayPolicy> changes = new LinkedHashMap<>();
         List<NodeChannel> channels = services.channels().all().all().stream()
-                .filter(c -> funding.map(c.params().funding()::equals).orElse(true))
+                .filter(c -> funding.map(c.funding().outPoint()::equals).orElse(true))
                 .map(services.channels().all()::withoutEngine).toList();
         if (funding.isPresent() && channels.isEmpty()) {
             failures.add(new PolicyFailure(funding.get(), "no open channel has this funding output"));
         }
         for (NodeChannel channel : channels) {
             reason(channel, update).ifPresentOrElse(
-                    reason -> failures.add(new PolicyFailure(channel.params().funding(), reason)),
+                    reason -> failures.add(new PolicyFailure(channel.funding().outPoint(), reason)),
                     () -> changes.put(channel.ref(), changed(channel, update)));
         }
         if (changes.isEmpty() && funding.isPresent()) {
@@ -117,7 +117,7 @@ final class PolicyCalls {
     /** Why this channel cannot have it: its peer's limits and its capacity bound what it can carry. */
     private static Optional<String> reason(NodeChannel channel, PolicyUpdate update) {
         long least = channel.params().remote().htlcMinimumMsat();
-        long most = NodeChannel.largestHtlcMsat(channel.params());
+        long most = channel.largestHtlcMsat();
         long minimum = update.htlcMinimumMsat().orElse(channel.policy().htlcMinimumMsat());
         long maximum = update.htlcMaximumMsat().orElse(channel.policy().htlcMaximumMsat());
         if (minimum < least) {
@@ -143,7 +143,7 @@ final class PolicyCalls {
 
     CompletionStage<FeeReport> report() {
         List<ChannelFee> channels = services.channels().all().all().stream().map(channel -> new ChannelFee(
-                channel.params().funding(), Optional.of(channel.shortChannelId()), channel.policy().feeBaseMsat(),
+                channel.funding().outPoint(), Optional.of(channel.shortChannelId()), channel.policy().feeBaseMsat(),
                 channel.policy().feeProportionalMillionths(), GraphQueries.shown(channel.policy().inbound()))).toList();
         Instant now = services.facts().clock().instant();
         return services.tables().ask(() -> new FeeReport(channels, feesMsat(now, 1), feesMsat(now, 7),

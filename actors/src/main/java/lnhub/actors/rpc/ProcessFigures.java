@@ -91,7 +91,7 @@ final class ProcessFigures implements FiguresApi {
         Tally tally = Tally.of(commitments, View.LOCAL, List.of());
         boolean active = connected && !ChannelQueries.isShuttingDown(state);
         return new Held(active ? 1 : 0, tally.toHolderMsat(), tally.toOtherMsat(),
-                commitments.params().capacitySat() * 1000 - tally.toHolderMsat() - tally.toOtherMsat(),
+                commitments.funding().capacitySat() * 1000 - tally.toHolderMsat() - tally.toOtherMsat(),
                 commitments.received().size(), commitments.offered().size());
     }
 

@@ -176,7 +176,7 @@ final class RouteQueries {
     /** 0 when only a hint tells of the channel. */
     private long capacitySat(ShortChannelId channel) {
         Optional<Long> announced = services.network().graph().get().channel(channel).map(Channel::capacitySat);
-        return announced.or(() -> services.channels().all().get(channel).map(ours -> ours.params().capacitySat()))
+        return announced.or(() -> services.channels().all().get(channel).map(ours -> ours.funding().capacitySat()))
                 .orElse(0L);
     }
 }

@@ -36,7 +36,7 @@ import lnhub.actors.news.HtlcNews;
 import lnhub.actors.news.Source;
 import lnhub.actors.peer.PeerPresence;
 import lnhub.protocol.channel.HeldForward;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes;
@@ -79,7 +79,7 @@ public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables,
      */
     public record Channels(NodeChannels all, AllMembers members, ClosingListeners closingListeners,
             Function<ChannelRef, RecipientRef<ChannelCommand>> entities,
-            Function<PublicKey, RecipientRef<PeerCommand>> peers, Function<ChannelRef, Signer> signers,
+            Function<PublicKey, RecipientRef<PeerCommand>> peers, Function<ChannelRef, ChannelSigner> signers,
             BooleanSupplier awake, AcceptorApi acceptors) {
     }
 

@@ -87,7 +87,7 @@ class FundingMovedWhileStoppedTest extends ChainWatcherHarness {
 
     private void isFoundSpentBelow(ChannelState state, int remembered) throws Exception {
         Funded funded = ((Live) state).funded();
-        ChainTransaction commitment = ScriptedChain.transaction("commitment", funded.params().funding());
+        ChainTransaction commitment = ScriptedChain.transaction("commitment", funded.funding().outPoint());
         for (int height = START + 1; height < remembered - 1; height++) {
             chain.add();
         }

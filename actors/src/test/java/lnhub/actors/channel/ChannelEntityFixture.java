@@ -43,7 +43,7 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.commitment.Htlc;
-import lnhub.protocol.channel.commitment.LocalSigner;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.limits.ChannelPolicy;
@@ -206,9 +206,9 @@ public abstract class ChannelEntityFixture {
         kit.stop(writer);
     }
 
-    private LocalSigner signer(ChannelRef ref) {
+    private LocalChannelSigner signer(ChannelRef ref) {
         starting.run();
-        return new LocalSigner(ChannelKeys.derive(SEED, ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
+        return new LocalChannelSigner(ChannelKeys.derive(SEED, ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
     }
 
     private Instant now() {

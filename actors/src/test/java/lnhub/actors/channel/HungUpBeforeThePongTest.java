@@ -13,7 +13,7 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.DataLost;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.LocalSigner;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.units.Bytes32;
@@ -247,8 +247,8 @@ class HungUpBeforeThePongTest extends ChannelEntityFixture {
     }
 
     private void provesThatWeAreBehind() {
-        LocalSigner ours =
-                new LocalSigner(ChannelKeys.derive(SEED, REF.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
+        LocalChannelSigner ours =
+                new LocalChannelSigner(ChannelKeys.derive(SEED, REF.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
         says(3, 2, ours.commitmentSecret(1), TestStates.key(3));
     }
 

@@ -27,7 +27,7 @@ import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
-import lnhub.protocol.channel.commitment.LocalSigner;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.crypto.Signature;
@@ -46,7 +46,7 @@ class LongRecordsBehindASnapshotTest extends ChannelEntityFixture {
     private static final int SLOTS = 240;
     private static final int ROUNDS = 15;
 
-    private final LocalSigner peer = new LocalSigner(
+    private final LocalChannelSigner peer = new LocalChannelSigner(
             ChannelKeys.derive(SEED, Bytes.wrap(new byte[ChannelKeys.PATH_SIZE])));
     @TempDir
     private Path folder;

@@ -20,7 +20,7 @@ import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.LocalSigner;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
@@ -29,6 +29,7 @@ import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.transactions.ClosingTransaction;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelMessage;
@@ -46,14 +47,16 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(120)
 class NegotiationAfterAFailoverTest extends ChannelEntityFixture {
-    private static final LocalSigner OURS =
-            new LocalSigner(ChannelKeys.derive(SEED, REF.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
+    private static final LocalChannelSigner OURS =
+            new LocalChannelSigner(ChannelKeys.derive(SEED, REF.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
     private static final PrivateKey PEERS_FUNDING_KEY = PrivateKey.wrap(TestStates.bytes32(20).toArray());
     private static final ChannelParams PARAMS = asFundee(TestStates.params(1));
     private static final Bytes PEERS_SCRIPT = Bytes.fromHex("0014" + "cd".repeat(20));
     private static final Signature UNCHECKED = Secp256k1.sign(TestStates.bytes32(1), PEERS_FUNDING_KEY);
+    private static final FundingOutput OUTPUT = new FundingOutput(TestStates.funding(1), TestStates.CAPACITY_SAT,
+            OURS.fundingKey(), TestStates.output(1).remoteKey());
     private static final List<Event> RECORDED = List.of(
-            new Event.FundingSignedSent(PARAMS,
+            new Event.FundingSignedSent(PARAMS, OUTPUT,
                     new Event.Opened(900_000_000, 100_000_000, FEERATE_PER_KW, TestStates.key(30), 400), UNCHECKED),
             new Event.FundingConfirmed(TestStates.id(1)),
             new Event.ChannelReadyReceived(TestStates.key(31), Optional.empty()),
@@ -80,7 +83,7 @@ class NegotiationAfterAFailoverTest extends ChannelEntityFixture {
         saysHisNumbersAndSignsAFeeRate();
         theMempoolHas(CommitmentTransactions.signedLocal(commitments(NEGOTIATING), OURS));
 
-        assertThat(commitments(state()).local().number()).as("how many of ours are revoked").isZero();
+        assertThat(commitments(state()).localNumber()).as("how many of ours are revoked").isZero();
         assertThat(state()).isInstanceOf(OnChain.class);
     }
 
@@ -88,9 +91,9 @@ class NegotiationAfterAFailoverTest extends ChannelEntityFixture {
     @Test
     void zerosDoNotCloseByForceBesideACloseInTheMempool() {
         says(numbers(0));
-        var close = ClosingTransaction.build(PARAMS.funding(), PARAMS.capacitySat(), OURS.basepoints().funding(),
+        var close = ClosingTransaction.build(OUTPUT.outPoint(), OUTPUT.capacitySat(), OURS.fundingKey(),
                 PEERS_FUNDING_KEY.publicKey(), false, PARAMS.closeScript(), PEERS_SCRIPT, 900_000, 100_000, 700, 546);
-        theMempoolHas(close.signed(OURS.signFunding(close.sighash()), UNCHECKED));
+        theMempoolHas(close.signed(OURS.signClosing(close), UNCHECKED));
 
         assertThat(state()).isInstanceOf(Closing.class);
     }
@@ -101,7 +104,7 @@ class NegotiationAfterAFailoverTest extends ChannelEntityFixture {
         assertThat(chain.receiveSeveralMessages(4, SOON).getLast()).isInstanceOf(ChainWatcher.WatchFunding.class);
         channel.tell(CAUGHT_UP);
 
-        assertThat(commitments(state()).local().number()).isOne();
+        assertThat(commitments(state()).localNumber()).isOne();
     }
 
     private void saysHisNumbersAndSignsAFeeRate() {
@@ -125,7 +128,7 @@ class NegotiationAfterAFailoverTest extends ChannelEntityFixture {
     }
 
     private void theMempoolHas(Bytes transaction) {
-        channel.tell(new ChannelCommand.Tell(new Command.OutputSpentUnconfirmed(PARAMS.funding(), transaction)));
+        channel.tell(new ChannelCommand.Tell(new Command.OutputSpentUnconfirmed(OUTPUT.outPoint(), transaction)));
         channel.tell(CAUGHT_UP);
     }
 
@@ -143,7 +146,7 @@ class NegotiationAfterAFailoverTest extends ChannelEntityFixture {
         SideParams local = new SideParams(OURS.basepoints(), 354, 900_000_000, 10_000, 1_000, 144, 30,
                 Optional.empty());
         return new ChannelParams(as.ref(), as.channelId(), as.localNodeId(), as.remoteNodeId(), false, as.announced(),
-                as.format(), as.funding(), as.capacitySat(), local, as.remote(), as.minimumDepth(), as.anySegwit(),
+                as.format(), local, as.remote(), as.minimumDepth(), as.anySegwit(),
                 as.closeScript());
     }
 }

@@ -15,9 +15,9 @@ import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.LocalSigner;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.Origin;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.crypto.PrivateKey;
@@ -122,7 +122,8 @@ class OvertakenMessageTest extends ChannelEntityFixture {
     private static CommitmentSigned signedByThePeer() {
         Commitments next = ((Live) TestStates.normal(1)).funded().commitments().proposing(List.of(),
                 List.of(new Update.Add(0, DUST_MSAT, HASH, 700, ONION, Optional.empty())));
-        Signer ours = new LocalSigner(ChannelKeys.derive(SEED, REF.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
+        ChannelSigner ours = new LocalChannelSigner(ChannelKeys.derive(SEED, REF.value().toBytes()
+                .slice(0, ChannelKeys.PATH_SIZE)));
         Bytes32 hash = CommitmentTransactions.local(next, ours, 1, View.LOCAL_NEXT).sighash();
         return new CommitmentSigned(ID, Secp256k1.sign(hash, PrivateKey.wrap(TestStates.bytes32(20).toArray())),
                 List.of(), TlvStream.EMPTY);

@@ -24,7 +24,7 @@ class TurnOfANeverFundedChannelTest extends ChannelEntityFixture {
     @Test
     void isOverWhileBlocksAreSearchedForItsFunding() {
         ActorRef<ChannelCommand> channel = recovered(List.of(new Event.FundingSignedSent(
-                ((Live) TestStates.accepted(1)).funded().params(),
+                ((Live) TestStates.accepted(1)).funded().params(), TestStates.output(1),
                 new Event.Opened(0, 1_000_000_000, FEERATE_PER_KW, TestStates.key(30), 400),
                 Signature.wrap(new byte[Signature.SIZE]))));
         TestProbe<ChannelCommand.Snapshot> read = kit.createTestProbe();

@@ -155,7 +155,7 @@ class FailedMoveTest extends ProcessesFixture {
         record(system);
         Bytes32 id = TestStates.params(1).channelId();
         new ChannelDirectory(database).put(new ChannelDirectory.Listing(REF.toHex(), 1, id, TestStates.PEER,
-                Optional.empty(), TestStates.params(1).capacitySat(), "AwaitingReady", false));
+                Optional.empty(), TestStates.CAPACITY_SAT, "AwaitingReady", false));
 
         node.entities().peer(TestStates.PEER).tell(new PeerCommand.Unrouted(connection.ref(),
                 new ChannelReestablish(id, 1, 0, Bytes32.ZEROES, TestStates.PEER, TlvStream.EMPTY)));

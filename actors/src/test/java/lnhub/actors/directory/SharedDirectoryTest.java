@@ -63,7 +63,7 @@ class SharedDirectoryTest {
         NodeChannels host = new NodeChannels(DEFAULTS);
         host.update(TestStates.ref(n), TestStates.normal(n), false, 1);
         NodeChannel open = host.get(TestStates.ref(n)).orElseThrow();
-        return new HostedChannel(open.ref(), Optional.of(new NodeChannel(open.ref(), open.params(),
+        return new HostedChannel(open.ref(), Optional.of(new NodeChannel(open.ref(), open.params(), open.funding(),
                 open.shortChannelId(), open.remoteAlias(), true, sendableMsat, 9, open.policy())), true, 1);
     }
 
@@ -299,10 +299,10 @@ class SharedDirectoryTest {
         ChannelParams params = channel.open().orElseThrow().params();
         Bytes script = Bytes.wrap(new byte[42]);
         ChannelParams longest = new ChannelParams(params.ref(), params.channelId(), params.localNodeId(),
-                params.remoteNodeId(), true, true, params.format(), params.funding(), params.capacitySat(),
+                params.remoteNodeId(), true, true, params.format(),
                 largest(params.local(), script), largest(params.remote(), script), 2_016, true, script);
         NodeChannel open = channel.open().orElseThrow();
-        return new HostedChannel(channel.ref(), Optional.of(new NodeChannel(open.ref(), longest,
+        return new HostedChannel(channel.ref(), Optional.of(new NodeChannel(open.ref(), longest, open.funding(),
                 open.shortChannelId(), Optional.of(open.shortChannelId()), true, Long.MAX_VALUE, 483,
                 new RelayPolicy(0xFFFF_FFFFL, 0xFFFF_FFFFL, 0xFFFF, Long.MAX_VALUE, Long.MAX_VALUE))), true,
                 Long.MAX_VALUE);

@@ -223,7 +223,7 @@ class TwoMembersTest {
         Live normal = (Live) TestStates.normal(n);
         Funded was = normal.funded();
         return normal.with(new Funded(was.commitments(), new Debts(owed, answered, Map.of(), was.debts().revoked()),
-                was.fundingTx(), was.shortChannelId(), was.remoteReady(), was.remoteAlias(), was.remoteHalf(),
+                was.remoteReady(), was.remoteAlias(),
                 was.localShutdown(), was.remoteShutdown(), was.openedAtHeight(), was.highestClosingPerKw(),
                 was.chosenClosingPerKw(), Optional.empty()));
     }

@@ -22,9 +22,9 @@ class CarriedByChannelTest {
     private static NodeChannel channel(int n, long capacitySat) {
         ChannelRef ref = TestStates.ref(n);
         return new NodeChannel(ref, new ChannelParams(ref, PARAMS.channelId(), PARAMS.localNodeId(),
-                PARAMS.remoteNodeId(), true, true, PARAMS.format(), PARAMS.funding(), capacitySat, PARAMS.local(),
-                PARAMS.remote(), 3, true, PARAMS.closeScript()), TestStates.id(n), Optional.empty(), true, 1, 1,
-                new RelayPolicy(1, 1, 80, 1, 1));
+                PARAMS.remoteNodeId(), true, true, PARAMS.format(), PARAMS.local(),
+                PARAMS.remote(), 3, true, PARAMS.closeScript()), TestStates.output(TestStates.funding(n), capacitySat),
+                TestStates.id(n), Optional.empty(), true, 1, 1, new RelayPolicy(1, 1, 80, 1, 1));
     }
 
     private long out(ChannelRef ref, List<NodeChannel> channels) {

@@ -243,8 +243,8 @@ class HubRelayTest {
         Event.FundingCreatedSent first = (Event.FundingCreatedSent) events.removeFirst();
         ChannelParams p = first.params();
         events.addFirst(new Event.FundingCreatedSent(new ChannelParams(p.ref(), p.channelId(), p.localNodeId(), peer,
-                p.funder(), p.announced(), p.format(), p.funding(), p.capacitySat(), p.local(), p.remote(),
-                p.minimumDepth(), p.anySegwit(), p.closeScript()), first.opened(), first.fundingTx()));
+                p.funder(), p.announced(), p.format(), p.local(), p.remote(),
+                p.minimumDepth(), p.anySegwit(), p.closeScript()), first.funding(), first.opened(), first.fundingTx()));
         return ChannelState.NEW.apply(new Event.Recorded(events));
     }
 

@@ -16,7 +16,8 @@ class RefusalCauseTest {
     @CsvSource({"false, 0, 0, 900, PEER_OFFLINE", "true, 900, 5, 400, ABOVE_MAXIMUM", "true, 0, 0, 900, NO_SLOT",
         "true, 499, 5, 900, INSUFFICIENT_BALANCE", "true, 500, 5, 900, OTHER"})
     void theTrueReasonIsTold(boolean usable, long sendableMsat, int slots, long maximumMsat, HtlcEvent.Cause cause) {
-        NodeChannel channel = new NodeChannel(TestStates.ref(1), TestStates.params(1), TestStates.id(1),
+        NodeChannel channel = new NodeChannel(TestStates.ref(1), TestStates.params(1), TestStates.output(1),
+                TestStates.id(1),
                 Optional.empty(), usable, sendableMsat, slots, new RelayPolicy(0, 0, 40, 1, maximumMsat));
         assertThat(HtlcReports.cause(Optional.of(channel), 500)).isEqualTo(cause);
     }

@@ -25,7 +25,7 @@ class AbandonedUnderALaterRowTest {
     private static final ChannelState PENDING = TestStates.awaitingPublication(1);
     private static final ChannelState ABANDONED = PENDING.apply(new Event.FundingAbandoned(Closed.GIVEN_UP));
     private static final ChannelState RESTORED =
-            ABANDONED.apply(new Event.Restored(TestStates.params(1), Optional.empty(), 400));
+            ABANDONED.apply(new Event.Restored(TestStates.params(1), TestStates.output(1), Optional.empty(), 400));
 
     @TempDir
     private Path folder;

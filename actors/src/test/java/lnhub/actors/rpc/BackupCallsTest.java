@@ -207,7 +207,7 @@ class BackupCallsTest {
             assertThat(told.params()).isEqualTo(TestStates.params(1));
             assertThat(told.place()).contains(TestStates.id(1));
             ChannelState restored = ChannelState.NEW.apply(
-                    new Event.Restored(told.params(), told.place(), told.openedAtHeight()));
+                    new Event.Restored(told.params(), told.funding(), told.place(), told.openedAtHeight()));
             assertThat(restored).isInstanceOf(DataLost.class);
             answer(lost, restored);
             recall(lost);
@@ -233,7 +233,8 @@ class BackupCallsTest {
                     TestStates.awaitingReady(1).apply(new Event.FundingAbandoned("the operator has given it up"));
             answer(hub, abandoned);
             var told = (Command.Restore) hub.channel.expectMessageClass(ChannelCommand.Tell.class).command();
-            answer(hub, abandoned.apply(new Event.Restored(told.params(), told.place(), told.openedAtHeight())));
+            answer(hub, abandoned.apply(new Event.Restored(told.params(), told.funding(), told.place(),
+                    told.openedAtHeight())));
             recall(hub);
             assertThat(TestHub.get(restored)).isEqualTo(1);
         }
@@ -256,14 +257,15 @@ class BackupCallsTest {
     @Test
     void aRestorationWhoseAddressesWereLostIsNotDone() throws Exception {
         assertNotDone(Optional.empty(), ChannelState.NEW.apply(
-                new Event.Restored(TestStates.params(1), Optional.of(TestStates.id(1)), 400)));
+                new Event.Restored(TestStates.params(1), TestStates.output(1), Optional.of(TestStates.id(1)), 400)));
     }
 
     /** Gossip, or an older database, knows a place where the peer is no longer. */
     @Test
     void anotherAddressDoesNotShowThatThoseOfTheBackupWereHeard() throws Exception {
         assertNotDone(Optional.of(TestConnection.of(TestStates.PEER, ADDRESS.port() + 1, false, 0)),
-                ChannelState.NEW.apply(new Event.Restored(TestStates.params(1), Optional.of(TestStates.id(1)), 400)));
+                ChannelState.NEW.apply(new Event.Restored(TestStates.params(1), TestStates.output(1),
+                Optional.of(TestStates.id(1)), 400)));
     }
 
     @Test
@@ -293,7 +295,8 @@ class BackupCallsTest {
             survivor.api.channelBackups().restore(backup);
             answer(survivor, TestStates.normal(1));
             answer(survivor, ChannelState.NEW.apply(
-                    new Event.Restored(TestStates.params(2), Optional.of(TestStates.id(2)), 400)));
+                    new Event.Restored(TestStates.params(2), TestStates.output(2), Optional.of(TestStates.id(2)),
+                    400)));
 
             assertThat(survivor.peer.expectMessageClass(PeerCommand.Recall.class).addresses()).containsExactly(ADDRESS);
         }

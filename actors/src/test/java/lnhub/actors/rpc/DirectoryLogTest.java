@@ -108,13 +108,14 @@ class DirectoryLogTest {
             try (TestHub hub = new TestHub(folder)) {
                 ChannelParams params = TestStates.params(n);
                 hub.tables.directory().put(new ChannelDirectory.Listing(TestStates.ref(n).toHex(), 1,
-                        params.channelId(), params.remoteNodeId(), Optional.empty(), params.capacitySat(),
+                        params.channelId(), params.remoteNodeId(), Optional.empty(), TestStates.CAPACITY_SAT,
                         n == 1 ? "AwaitingSignature" : "AwaitingReady", false));
                 TestProbe<ChannelClosings.Closing> closingListeners = closingListeners(hub);
                 hub.nanos.set(100);
                 hub.startLog();
                 // As it is read from a snapshot of then.
-                hub.show(n, new Closed(params, ((Live) TestStates.normal(n)).funded().debts(), "no", false, false,
+                hub.show(n, new Closed(params, TestStates.output(n), ((Live) TestStates.normal(n)).funded().debts(),
+                        "no", false, false,
                         Optional.empty()));
                 assertKind(closingListeners, CloseKind.FUNDING_CANCELED, 0);
                 assertThat(hub.tables.directory().get(TestStates.ref(n).toHex()).orElseThrow().state())

@@ -71,8 +71,9 @@ class ForeignFundingTest {
         ChannelParams p = TestStates.params(STRANGERS);
         ChannelState state = ChannelState.NEW.apply(new Event.FundingSignedSent(new ChannelParams(p.ref(),
                 ChannelParams.channelId(FUNDING), p.localNodeId(), TestStates.key(50), false, p.announced(),
-                p.format(), FUNDING, p.capacitySat(), p.local(), p.remote(), p.minimumDepth(), p.anySegwit(),
-                p.closeScript()), new Event.Opened(0, p.capacitySat() * 1000, TestStates.FEERATE, TestStates.key(30),
+                p.format(), p.local(), p.remote(), p.minimumDepth(), p.anySegwit(),
+                p.closeScript()), TestStates.output(FUNDING, TestStates.CAPACITY_SAT),
+                new Event.Opened(0, TestStates.CAPACITY_SAT * 1000, TestStates.FEERATE, TestStates.key(30),
                 400), Signature.wrap(new byte[Signature.SIZE])));
         assertThat(state).isInstanceOf(AwaitingReady.class);
         return state;
@@ -90,7 +91,8 @@ class ForeignFundingTest {
     /** Another wallet pays for it, and its peer has the funding output from funding_created. */
     private static ChannelState unsigned() {
         Event.FundingCreatedSent sent = (Event.FundingCreatedSent) TestStates.normalEvents(REAL).getFirst();
-        return ChannelState.NEW.apply(new Event.FundingCreatedSent(sent.params(), sent.opened(), Bytes.EMPTY));
+        return ChannelState.NEW.apply(new Event.FundingCreatedSent(sent.params(), sent.funding(), sent.opened(),
+                Bytes.EMPTY));
     }
 
     private List<OutPoint> listed() throws Exception {

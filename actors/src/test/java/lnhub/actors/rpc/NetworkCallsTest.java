@@ -211,7 +211,8 @@ class NetworkCallsTest {
         ChannelParams p = sent.params();
         hub.show(5, ChannelState.NEW.apply(new Event.FundingCreatedSent(new ChannelParams(p.ref(),
                 ChannelParams.channelId(other), p.localNodeId(), p.remoteNodeId(), true, p.announced(), p.format(),
-                other, p.capacitySat(), p.local(), p.remote(), p.minimumDepth(), p.anySegwit(), p.closeScript()),
+                p.local(), p.remote(), p.minimumDepth(), p.anySegwit(), p.closeScript()),
+                TestStates.output(other, TestStates.CAPACITY_SAT),
                 sent.opened(), Bytes.fromHex("02"))).apply(TestStates.normalEvents(5).get(1)));
         assertNotAbandoned(4, "another channel of this node publishes the transaction");
     }

@@ -145,8 +145,8 @@ class OutsideFundingTest {
         ChannelParams p = sent.params();
         ChannelState asked = ChannelState.NEW.apply(new Event.FundingCreatedSent(new ChannelParams(p.ref(),
                 ChannelParams.channelId(funding), p.localNodeId(), p.remoteNodeId(), true, p.announced(), p.format(),
-                funding, OTHER_CHANNEL.amountSat(), p.local(), p.remote(), p.minimumDepth(), p.anySegwit(),
-                p.closeScript()), sent.opened(), transaction));
+                p.local(), p.remote(), p.minimumDepth(), p.anySegwit(),
+                p.closeScript()), TestStates.output(funding, OTHER_CHANNEL.amountSat()), sent.opened(), transaction));
         return hub.show(2, signed ? asked.apply(TestStates.normalEvents(2).get(1)) : asked);
     }
 
@@ -314,9 +314,10 @@ class OutsideFundingTest {
     /** As after a restart: nothing was shown to this process. */
     @Test
     void norAnotherOneForAChannelFromBefore() {
-        ChannelParams params = ((Live) show(TestStates.funding(7), true)).funded().params();
-        assertNotPublished(paying(new TransactionOutput(params.capacitySat(), FundingScript.scriptPubkey(
-                params.local().basepoints().funding(), params.remote().basepoints().funding()))));
+        assertNotPublished(paying(new TransactionOutput(
+                ((Live) show(TestStates.funding(7), true)).funded().funding().capacitySat(), FundingScript.scriptPubkey(
+                ((Live) show(TestStates.funding(7), true)).funded().funding().localKey(),
+                ((Live) show(TestStates.funding(7), true)).funded().funding().remoteKey()))));
     }
 
     private void assertNotPublished(Psbt psbt) {

@@ -25,7 +25,6 @@ import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.transactions.CoinChoice;
-import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.Features;
@@ -41,8 +40,7 @@ class PaymentToAChannelTest {
     private static final long COIN_SAT = 3_000_000;
     private static final OptionalInt RATE = OptionalInt.of(TestStates.FEERATE);
     private static final ChannelParams PARAMS = TestStates.params(2);
-    private static final Bytes CHANNEL = FundingScript.scriptPubkey(
-            PARAMS.local().basepoints().funding(), PARAMS.remote().basepoints().funding());
+    private static final Bytes CHANNEL = TestStates.output(2).scriptPubkey();
 
     private enum Call { SEND_COINS, SEND_MANY, SEND_OUTPUTS }
 
@@ -128,7 +126,7 @@ class PaymentToAChannelTest {
     @EnumSource
     void aPaymentThatWaitsForAChannelOfAnotherProcessUsesUpNoAddress(Call call) throws Exception {
         hub.tables.directory().put(new ChannelDirectory.Listing(PARAMS.ref().toHex(), 1, PARAMS.channelId(),
-                TestStates.PEER, Optional.empty(), PARAMS.capacitySat(), "Normal", false));
+                TestStates.PEER, Optional.empty(), TestStates.CAPACITY_SAT, "Normal", false));
 
         assertThat(catchThrowable(() -> TestHub.get(pay(call, Bytes.fromHex("0020" + "c1".repeat(32))))))
                 .hasMessageContaining("still waking up");

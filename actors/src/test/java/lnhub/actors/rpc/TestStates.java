@@ -9,11 +9,11 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.channel.commitment.LocalSigner;
+import lnhub.protocol.channel.commitment.ChannelSigner;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.SideParams;
-import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
@@ -28,6 +28,7 @@ import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.PerCommitment;
 import lnhub.protocol.units.Bytes;
@@ -41,7 +42,7 @@ public final class TestStates {
     /** Of {@link #NODE}; no seed gives its key. */
     public static final NodeSigner NODE_SIGNER = new LocalNodeSigner(PrivateKey.wrap(bytes32(1).toArray()));
     public static final PublicKey PEER = key(2);
-    static final long CAPACITY_SAT = 1_000_000;
+    public static final long CAPACITY_SAT = 1_000_000;
     static final long PUSHED_MSAT = 100_000_000;
     static final int FEERATE = 2_500;
     static final Bytes32 PREIMAGE = bytes32(99);
@@ -70,13 +71,22 @@ public final class TestStates {
     }
 
     /** Not the one whose keys are in {@link #params}: nothing of these channels is in any transaction. */
-    static Signer signer(ChannelRef ref) {
-        return new LocalSigner(ChannelKeys.derive(NodeSeed.of(SEED.toBytes()),
+    static ChannelSigner signer(ChannelRef ref) {
+        return new LocalChannelSigner(ChannelKeys.derive(NodeSeed.of(SEED.toBytes()),
                 ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
     }
 
     public static OutPoint funding(int n) {
         return new OutPoint(bytes32(100 + n), n);
+    }
+
+    public static FundingOutput output(int n) {
+        return output(funding(n), CAPACITY_SAT);
+    }
+
+    /** With the keys of {@link #output(int)}. */
+    public static FundingOutput output(OutPoint outPoint, long capacitySat) {
+        return new FundingOutput(outPoint, capacitySat, key(10), key(20));
     }
 
     public static ShortChannelId id(int n) {
@@ -93,12 +103,12 @@ public final class TestStates {
 
     private static ChannelParams params(int n, PublicKey peer, boolean funder, boolean announced) {
         return new ChannelParams(ref(n), ChannelParams.channelId(funding(n)), NODE, peer, funder, announced,
-                CommitmentFormat.ANCHORS, funding(n), CAPACITY_SAT, side(10, 354, 10_000, 144, 30),
+                CommitmentFormat.ANCHORS, side(10, 354, 10_000, 144, 30),
                 side(20, 546, 12_000, 720, 483), 3, true, CLOSE_SCRIPT);
     }
 
     private static SideParams side(int keys, long dust, long reserve, int delay, int htlcs) {
-        return new SideParams(new Basepoints(key(keys), key(keys + 1), key(keys + 2), key(keys + 3), key(keys + 4)),
+        return new SideParams(new Basepoints(key(keys + 1), key(keys + 2), key(keys + 3), key(keys + 4)),
                 dust, 900_000_000, reserve, keys * 100, delay, htlcs, Optional.empty());
     }
 
@@ -108,14 +118,15 @@ public final class TestStates {
     }
 
     public static ChannelState accepted(int n, PublicKey peer) {
-        return ChannelState.NEW.apply(new Event.FundingSignedSent(params(n, peer, false, true),
+        return ChannelState.NEW.apply(new Event.FundingSignedSent(params(n, peer, false, true), output(n),
                 new Event.Opened(PUSHED_MSAT, CAPACITY_SAT * 1000 - PUSHED_MSAT, FEERATE, key(30), 400), SIGNATURE));
     }
 
     /** A channel of ours that the peer has signed for, and whose funding somebody else is to publish. */
     static ChannelState awaitingPublication(int n) {
         Event.FundingCreatedSent sent = (Event.FundingCreatedSent) normalEvents(n).getFirst();
-        return ChannelState.NEW.apply(new Event.FundingCreatedSent(sent.params(), sent.opened(), Bytes.EMPTY))
+        return ChannelState.NEW.apply(new Event.FundingCreatedSent(sent.params(), sent.funding(), sent.opened(),
+                Bytes.EMPTY))
                 .apply(normalEvents(n).get(1));
     }
 
@@ -142,7 +153,7 @@ public final class TestStates {
     }
 
     private static List<Event> normalEvents(int n, ChannelParams params) {
-        return List.of(new Event.FundingCreatedSent(params, new Event.Opened(
+        return List.of(new Event.FundingCreatedSent(params, output(n), new Event.Opened(
                 CAPACITY_SAT * 1000 - PUSHED_MSAT, PUSHED_MSAT, FEERATE, key(30), 400), FUNDING_TX),
                 new Event.FundingSignedReceived(SIGNATURE), new Event.FundingConfirmed(id(n)),
                 new Event.ChannelReadyReceived(key(31), Optional.empty()));
@@ -231,7 +242,7 @@ public final class TestStates {
     public static ChannelState aliasOnly(int n) {
         ChannelParams p = params(n, true, false);
         return ChannelState.NEW.apply(new Event.Recorded(normalEvents(n, new ChannelParams(p.ref(), p.channelId(),
-                p.localNodeId(), p.remoteNodeId(), p.funder(), p.announced(), p.format(), p.funding(), p.capacitySat(),
+                p.localNodeId(), p.remoteNodeId(), p.funder(), p.announced(), p.format(),
                 p.local(), p.remote(), p.minimumDepth(), p.anySegwit(), p.closeScript(), true, false))));
     }
 }

@@ -11,7 +11,6 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.psbt.Psbt;
-import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.transactions.UnsignedTransaction;
@@ -28,9 +27,8 @@ class UnpublishedFundingTest {
 
     private static Bytes funding(long feeSat) {
         List<TransactionOutput> outputs =
-                List.of(new TransactionOutput(PARAMS.capacitySat(), FundingScript.scriptPubkey(
-                PARAMS.local().basepoints().funding(), PARAMS.remote().basepoints().funding())),
-                new TransactionOutput(9_000_000 - PARAMS.capacitySat() - feeSat, TestStates.CLOSE_SCRIPT));
+                List.of(new TransactionOutput(TestStates.CAPACITY_SAT, TestStates.output(1).scriptPubkey()),
+                new TransactionOutput(9_000_000 - TestStates.CAPACITY_SAT - feeSat, TestStates.CLOSE_SCRIPT));
         return FakeSigner.sign(Psbt.of(new UnsignedTransaction(2, List.of(), outputs, 0))
                 .spending(TestStates.funding(9), -3, new TransactionOutput(9_000_000, FakeSigner.SCRIPT))
                 .toSign(List.of(0)));
@@ -42,7 +40,8 @@ class UnpublishedFundingTest {
         ChannelParams p = PARAMS;
         return ChannelState.NEW.apply(new Event.FundingCreatedSent(new ChannelParams(p.ref(),
                 ChannelParams.channelId(funding), p.localNodeId(), p.remoteNodeId(), true, p.announced(), p.format(),
-                funding, p.capacitySat(), p.local(), p.remote(), p.minimumDepth(), p.anySegwit(), p.closeScript()),
+                p.local(), p.remote(), p.minimumDepth(), p.anySegwit(), p.closeScript()),
+                TestStates.output(funding, TestStates.CAPACITY_SAT),
                 sent.opened(), Bytes.EMPTY)).apply(TestStates.normalEvents(2).get(1));
     }
 

@@ -31,6 +31,7 @@ import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
@@ -111,10 +112,11 @@ class RetriesInAnOutageTest {
     void aChannelThatIsToBeWrittenDown(String state) throws InterruptedException {
         ActorRef<DirectoryLog.Message> log = kit.spawn(DirectoryLog.create(Tables.of(failing(state), Runnable::run),
                 null, null, null, null, ref -> { }, SOON));
-        ChannelParams fundee = new ChannelParams(null, null, null, null, false, false, null, null, 0, null, null, 0,
+        ChannelParams fundee = new ChannelParams(null, null, null, null, false, false, null, null, null, 0,
                 false, null);
         log.tell(new DirectoryLog.StateChanged(new ChannelStateChanges.Change(new ChannelRef(Bytes32.ZEROES),
-                Optional.empty(), new Closed(fundee, null, Closed.GIVEN_UP, false, true, Optional.empty()), 1)));
+                Optional.empty(), new Closed(fundee, new FundingOutput(null, 0, null, null), null, Closed.GIVEN_UP,
+                false, true, Optional.empty()), 1)));
         assertTold(DirectoryLog.class, state);
     }
 

@@ -31,8 +31,8 @@ import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.RevokedQueue;
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.LocalSigner;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.NodeSeed;
@@ -178,7 +178,7 @@ public final class Crowd implements AutoCloseable {
 
     // --- channels ---
 
-    private record Begun(SyntheticPeer peer, Signer signer, PureChannel opening) {
+    private record Begun(SyntheticPeer peer, ChannelSigner signer, PureChannel opening) {
     }
 
     /**
@@ -204,14 +204,14 @@ public final class Crowd implements AutoCloseable {
 
     private Begun begin(SyntheticPeer peer, int number, long capacitySat, int height) {
         Bytes32 random = seed.secret("channel " + number);
-        Signer signer = signer(seed, random);
+        ChannelSigner signer = signer(seed, random);
         PureChannel opening = new PureChannel(ChannelState.NEW, context(peer.nodeId(), signer, height), peer::send);
         peer.open(opening(random, capacitySat), opening);
         return new Begun(peer, signer, opening);
     }
 
-    static Signer signer(NodeSeed seed, Bytes32 random) {
-        return new LocalSigner(ChannelKeys.derive(seed, random.toBytes().slice(0, ChannelKeys.PATH_SIZE)));
+    static ChannelSigner signer(NodeSeed seed, Bytes32 random) {
+        return new LocalChannelSigner(ChannelKeys.derive(seed, random.toBytes().slice(0, ChannelKeys.PATH_SIZE)));
     }
 
     Command.Open opening(Bytes32 random, long capacitySat) {
@@ -253,10 +253,10 @@ public final class Crowd implements AutoCloseable {
 
     /** As it was opened, with what its payments have made of it. */
     static Normal normal(Commitments commitments, ShortChannelId place) {
-        return new Normal(new Funded(commitments, new Debts(Map.of(), Map.of(), Map.of(),
-                new RevokedQueue(0, List.of())), Optional.empty(), Optional.of(place), true, Optional.empty(),
-                Optional.empty(), Optional.empty(), Optional.empty(), place.blockHeight(), OptionalInt.empty(),
-                OptionalInt.empty(), Optional.empty()));
+        return new Normal(new Funded(commitments.with(commitments.funding().confirmed(place)),
+                new Debts(Map.of(), Map.of(), Map.of(), new RevokedQueue(0, List.of())), true, Optional.empty(),
+                Optional.empty(), Optional.empty(), place.blockHeight(), OptionalInt.empty(), OptionalInt.empty(),
+                Optional.empty()));
     }
 
     private static void await(String what, List<? extends CompletableFuture<?>> all) throws InterruptedException {
@@ -284,7 +284,7 @@ public final class Crowd implements AutoCloseable {
     }
 
     /** As this node sees the world, whose keys are the signer's. */
-    Context context(PublicKey nodeId, Signer signer, int height) {
+    Context context(PublicKey nodeId, ChannelSigner signer, int height) {
         Relay nowhere = (incoming, payload, refused, tip) ->
                 new Relay.Choice.Decline(new FailureMessage.UnknownNextPeer());
         return new Context(nodeId, height, height, 0, System.currentTimeMillis(), PER_KW, new Feerates(),

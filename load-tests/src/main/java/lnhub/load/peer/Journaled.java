@@ -56,12 +56,12 @@ public record Journaled(Map<String, ChannelBalanceMsat> balances, int closed, Li
 
     /** Balances may be right though rounds are missing: a hub would then take a revoked commitment for its latest. */
     private static boolean mirrors(Commitments hub, Commitments peer) {
-        return hub.local().number() == peer.remote().number() && hub.remote().number() == peer.local().number()
+        return hub.localNumber() == peer.remote().number() && hub.remote().number() == peer.localNumber()
                 && hub.nextOfferedId() == peer.nextReceivedId() && hub.nextReceivedId() == peer.nextOfferedId();
     }
 
     private static String numbers(Commitments side) {
-        return "commitment " + side.local().number() + " and the other's " + side.remote().number() + " after "
+        return "commitment " + side.localNumber() + " and the other's " + side.remote().number() + " after "
                 + side.nextOfferedId() + " HTLCs sent and " + side.nextReceivedId() + " received";
     }
 }

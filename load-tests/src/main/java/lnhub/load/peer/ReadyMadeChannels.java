@@ -10,7 +10,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
@@ -72,7 +72,7 @@ public final class ReadyMadeChannels {
     private final class Pair {
         private final SyntheticPeer peer;
         private final int number;
-        private final Signer signer;
+        private final ChannelSigner signer;
         private final ChannelRef ref;
         private final List<Event> events = new ArrayList<>();
         private final PureChannel theirs;

@@ -14,7 +14,7 @@ import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.Stage;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.Update;
@@ -44,7 +44,7 @@ public final class SyntheticChannel {
     /** In each direction (BOLT 2, max_accepted_htlcs). */
     public static final int SLOTS = 483;
 
-    private final Signer signer;
+    private final ChannelSigner signer;
     private final ShortChannelId place;
     private final Payments payments;
     private final Habits habits;
@@ -86,7 +86,8 @@ public final class SyntheticChannel {
     }
 
     /** @param connection sends to the hub, if it is there */
-    SyntheticChannel(Commitments commitments, Signer signer, ShortChannelId place, Payments payments, Habits habits,
+    SyntheticChannel(Commitments commitments, ChannelSigner signer, ShortChannelId place, Payments payments,
+            Habits habits,
             Consumer<Message> connection) {
         this.commitments = commitments;
         this.signer = signer;
@@ -106,14 +107,15 @@ public final class SyntheticChannel {
 
     /** The txid as bitcoind prints it, and the index. */
     public String point() {
-        return commitments.params().funding().txid().reversed().toHex() + ":" + commitments.params().funding().index();
+        return commitments.funding().outPoint().txid().reversed().toHex() + ":"
+                + commitments.funding().outPoint().index();
     }
 
     synchronized Commitments commitments() {
         return commitments;
     }
 
-    Signer signer() {
+    ChannelSigner signer() {
         return signer;
     }
 
@@ -287,7 +289,7 @@ public final class SyntheticChannel {
     }
 
     private RevokeAndAck revocation() {
-        long number = commitments.local().number();
+        long number = commitments.localNumber();
         return new RevokeAndAck(channelId(), signer.commitmentSecret(number - 1), signer.commitmentPoint(number + 1),
                 TlvStream.EMPTY);
     }
@@ -317,16 +319,16 @@ public final class SyntheticChannel {
 
     synchronized ChannelReestablish reestablish() {
         long revoked = commitments.remote().number();
-        return new ChannelReestablish(channelId(), commitments.local().number() + 1, revoked,
+        return new ChannelReestablish(channelId(), commitments.localNumber() + 1, revoked,
                 revoked == 0 ? Bytes32.ZEROES : commitments.secrets().get(revoked - 1).orElseThrow(),
-                signer.commitmentPoint(commitments.local().number()), TlvStream.EMPTY);
+                signer.commitmentPoint(commitments.localNumber()), TlvStream.EMPTY);
     }
 
     private synchronized void resume(ChannelReestablish theirs) {
         boolean commitment = lacks("commitment", theirs.nextCommitmentNumber(),
                 commitments.remote().signedNumber() + 1, commitments.remote().awaitingRevocation());
-        boolean revocation = lacks("revocation", theirs.nextRevocationNumber(), commitments.local().number(), true);
-        if (theirs.nextCommitmentNumber() == 1 && commitments.local().number() == 0) {
+        boolean revocation = lacks("revocation", theirs.nextRevocationNumber(), commitments.localNumber(), true);
+        if (theirs.nextCommitmentNumber() == 1 && commitments.localNumber() == 0) {
             send(new ChannelReady(channelId(), signer.commitmentPoint(1), TlvStream.EMPTY));
         }
         if (revocation && commitments.commitmentSentLast()) {

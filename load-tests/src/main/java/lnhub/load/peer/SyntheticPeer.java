@@ -18,7 +18,7 @@ import lnhub.node.transport.LightningTransport;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onionmessage.MessageOnion;
@@ -286,7 +286,7 @@ public final class SyntheticPeer {
         opening.fund(transaction, funding);
     }
 
-    void opened(PureChannel opening, Normal open, Signer signer, ShortChannelId place) {
+    void opened(PureChannel opening, Normal open, ChannelSigner signer, ShortChannelId place) {
         SyntheticChannel channel = new SyntheticChannel(open.funded().commitments(), signer, place, crowd.payments(),
                 crowd.habits(), this::send);
         byId.put(channel.channelId(), channel);

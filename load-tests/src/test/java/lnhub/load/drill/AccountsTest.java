@@ -31,7 +31,8 @@ class AccountsTest {
     private static final ChannelBalanceMsat HALVES =
             ChannelBalanceMsat.newBuilder().setLocalMsat(HALF_MSAT).setRemoteMsat(HALF_MSAT).build();
     private static final Commitments FIRST = AbsentHub.first(0);
-    private static final Commitments LATEST = FIRST.commitmentReceived(List.of(), FIRST.local().signature(), List.of());
+    private static final Commitments LATEST = FIRST.commitmentReceived(List.of(), FIRST.funding().signature(),
+            List.of());
 
     private final Flood flood = new Flood(ByHand.SETTINGS);
     private final AbsentHub hub = new AbsentHub(2, flood);
@@ -76,8 +77,9 @@ class AccountsTest {
 
     @Test
     void aMillisatoshiThatTheJournalLacksIsLost() throws SQLException {
-        hub.snapshot(0, 200, Commitments.initial(FIRST.params(), HALF_MSAT - 1, HALF_MSAT, FIRST.feeratePerKw(),
-                FIRST.remote().point(), FIRST.local().signature()));
+        hub.snapshot(0, 200, Commitments.initial(FIRST.params(), FIRST.funding(), HALF_MSAT - 1, HALF_MSAT,
+                FIRST.feeratePerKw(),
+                FIRST.remote().point()));
         hub.write(0, 201, AbsentHub.round());
         assertFound(new Counts(1, 0, 0, 0, 0), 1);
     }
@@ -114,7 +116,7 @@ class AccountsTest {
     void anHtlcThatTheJournalStillHasIsStuck() throws SQLException {
         Update add = new Update.Add(0, 1_000, Bytes32.ZEROES, 500, Bytes.wrap(new byte[UpdateAddHtlc.ONION_SIZE]),
                 Optional.empty());
-        hub.write(0, 102, new Event.CommitmentReceived(List.of(add), FIRST.local().signature(), List.of(), 0));
+        hub.write(0, 102, new Event.CommitmentReceived(List.of(add), FIRST.funding().signature(), List.of(), 0));
         assertFound(new Counts(0, 1, 0, 0, 0), 1);
     }
 

@@ -19,7 +19,7 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
@@ -48,12 +48,12 @@ public final class AbsentHub implements AutoCloseable {
                 payments);
         for (int i = 0; i < peers; i++) {
             TwoEnds ends = TwoEnds.open(i);
-            Signer hub = ends.fundeeKeys();
+            ChannelSigner hub = ends.fundeeKeys();
             Normal open = Crowd.normal(ends.funder().commitmentSent(List.of())
                     .revocationReceived(hub.commitmentSecret(0), hub.commitmentPoint(2)), place(i));
             SyntheticPeer peer = crowd.peers().get(i);
             peer.opened(new PureChannel(open, null, peer::send), open, ends.funderKeys(), place(i));
-            peer.remember(new ChannelUpdate(ends.funder().local().signature(), crowd.chainHash(), place(i), 0, 1, 0,
+            peer.remember(new ChannelUpdate(ends.funder().funding().signature(), crowd.chainHash(), place(i), 0, 1, 0,
                     80, 1, 1_000, 1, TwoEnds.CAPACITY_SAT * 1000, Bytes.EMPTY));
         }
     }
@@ -76,7 +76,7 @@ public final class AbsentHub implements AutoCloseable {
 
     public void reestablish(int channel) {
         SyntheticChannel theirs = channels().get(channel);
-        Signer keys = TwoEnds.open(channel).funderKeys();
+        ChannelSigner keys = TwoEnds.open(channel).funderKeys();
         theirs.message(new ChannelReestablish(theirs.channelId(), 2, 0, keys.commitmentSecret(0),
                 keys.commitmentPoint(0), TlvStream.EMPTY));
     }
@@ -88,7 +88,7 @@ public final class AbsentHub implements AutoCloseable {
 
     /** What has led from there to what the peer has. */
     public static Event.CommitmentReceived round() {
-        return new Event.CommitmentReceived(List.of(), first(0).local().signature(), List.of(), 0);
+        return new Event.CommitmentReceived(List.of(), first(0).funding().signature(), List.of(), 0);
     }
 
     private JournalRows journal() throws SQLException {
@@ -131,7 +131,7 @@ public final class AbsentHub implements AutoCloseable {
     }
 
     /** As bitcoind shows it. */
-    static JsonNode published(Commitments hub, Signer keys) {
+    static JsonNode published(Commitments hub, ChannelSigner keys) {
         ChainTransaction commitment = ChainTransaction.parse(CommitmentTransactions.signedLocal(hub, keys));
         ChainTransaction.Input input = commitment.inputs().getFirst();
         ObjectNode shown = JsonNodeFactory.instance.objectNode()

@@ -1,23 +1,26 @@
 package lnhub.load.peer;
 
+import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.LocalSigner;
+import lnhub.protocol.channel.commitment.Funding;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.SideParams;
-import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 
 /** A channel that has just been opened, half of it on each side, as both have it. */
-public record TwoEnds(Signer funderKeys, Signer fundeeKeys) {
+public record TwoEnds(ChannelSigner funderKeys, ChannelSigner fundeeKeys) {
     public static final long CAPACITY_SAT = 10_000_000;
     private static final int PER_KW = 253;
     private static final Signature NONE = Signature.wrap(new byte[Signature.SIZE]);
@@ -31,9 +34,9 @@ public record TwoEnds(Signer funderKeys, Signer fundeeKeys) {
         return new TwoEnds(signer(2 * number + 1), signer(2 * number + 2));
     }
 
-    private static Signer signer(int number) {
+    private static ChannelSigner signer(int number) {
         NodeSeed seed = NodeSeed.of(Hashes.sha256(new byte[] {(byte) number}).toBytes());
-        return new LocalSigner(ChannelKeys.derive(seed, Bytes.wrap(new byte[ChannelKeys.PATH_SIZE])));
+        return new LocalChannelSigner(ChannelKeys.derive(seed, Bytes.wrap(new byte[ChannelKeys.PATH_SIZE])));
     }
 
     public Commitments funder() {
@@ -44,19 +47,21 @@ public record TwoEnds(Signer funderKeys, Signer fundeeKeys) {
         return commitments(false, fundeeKeys, funderKeys);
     }
 
-    private Commitments commitments(boolean funder, Signer local, Signer remote) {
+    private Commitments commitments(boolean funder, ChannelSigner local, ChannelSigner remote) {
         ChannelRef ref = new ChannelRef(Hashes.sha256(funderKeys.basepoints().payment().toArray()));
         OutPoint funding = new OutPoint(ref.value(), 0);
         PublicKey node = local.basepoints().payment();
         ChannelParams params = new ChannelParams(ref, ChannelParams.channelId(funding), node,
-                remote.basepoints().payment(), funder, false, CommitmentFormat.ANCHORS, funding, CAPACITY_SAT,
+                remote.basepoints().payment(), funder, false, CommitmentFormat.ANCHORS,
                 side(local), side(remote), 3, true, Bytes.EMPTY);
+        FundingOutput output = new FundingOutput(funding, CAPACITY_SAT, local.fundingKey(), remote.fundingKey());
         long halfMsat = CAPACITY_SAT * 1000 / 2;
-        return Commitments.initial(params, halfMsat, halfMsat, PER_KW, remote.commitmentPoint(0), NONE)
+        return Commitments.initial(params, new Funding(output, NONE, List.of()), halfMsat, halfMsat, PER_KW,
+                remote.commitmentPoint(0))
                 .withRemoteNextPoint(remote.commitmentPoint(1));
     }
 
-    private static SideParams side(Signer signer) {
+    private static SideParams side(ChannelSigner signer) {
         return new SideParams(signer.basepoints(), 354, CAPACITY_SAT * 1000, CAPACITY_SAT / 100, 1, 144,
                 SyntheticChannel.SLOTS, Optional.empty());
     }

@@ -4,6 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import lnhub.persistence.kryo.SingleFundingForms.ClosedV3;
+import lnhub.persistence.kryo.SingleFundingForms.FundedV4;
+import lnhub.persistence.kryo.SingleFundingForms.ParamsV2;
 import lnhub.protocol.channel.AnsweredOffers;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Closing;
@@ -15,19 +18,16 @@ import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.RevokedQueue;
 import lnhub.protocol.channel.commitment.Assignment;
-import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -146,15 +146,15 @@ final class FormerChannels {
         }
     }
 
-    record ClosedV1(ChannelParams params, Debts debts, String how) {
+    record ClosedV1(ParamsV2 params, Debts debts, String how) {
         Closed now() {
             return new ClosedV2(params, debts, how, false).now();
         }
     }
 
-    record ClosedV2(ChannelParams params, Debts debts, String how, boolean lost) {
+    record ClosedV2(ParamsV2 params, Debts debts, String how, boolean lost) {
         Closed now() {
-            return new Closed(params, debts, how, lost, false, Optional.empty());
+            return new ClosedV3(params, debts, how, lost, false, Optional.empty()).now();
         }
     }
 
@@ -171,9 +171,9 @@ final class FormerChannels {
             Optional<Event.AnnouncementSigned> remoteHalf, Optional<Bytes> localShutdown,
             Optional<Bytes> remoteShutdown, int openedAtHeight) {
         Funded now() {
-            return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
+            return new FundedV4(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
                     localShutdown, remoteShutdown, openedAtHeight, OptionalInt.empty(), OptionalInt.empty(),
-                    Optional.empty());
+                    Optional.empty()).now();
         }
     }
 
@@ -189,9 +189,9 @@ final class FormerChannels {
             Optional<Event.AnnouncementSigned> remoteHalf, Optional<Bytes> localShutdown,
             Optional<Bytes> remoteShutdown, int openedAtHeight, OptionalInt highestClosingPerKw) {
         Funded now() {
-            return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
+            return new FundedV4(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
                     localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, OptionalInt.empty(),
-                    Optional.empty());
+                    Optional.empty()).now();
         }
     }
 
@@ -202,9 +202,9 @@ final class FormerChannels {
             Optional<Bytes> remoteShutdown, int openedAtHeight, OptionalInt highestClosingPerKw,
             OptionalInt chosenClosingPerKw) {
         Funded now() {
-            return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
+            return new FundedV4(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
                     localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
-                    Optional.empty());
+                    Optional.empty()).now();
         }
     }
 
@@ -255,18 +255,7 @@ final class FormerChannels {
     record ToPayeeV1(Bytes32 sharedSecret) {
     }
 
-    /** Before the variations of channel_type. */
-    record ParamsV1(ChannelRef ref, Bytes32 channelId, PublicKey localNodeId, PublicKey remoteNodeId, boolean funder,
-            boolean announced, CommitmentFormat format, OutPoint funding, long capacitySat, SideParams local,
-            SideParams remote, int minimumDepth, boolean anySegwit, Bytes closeScript) {
-        ChannelParams now() {
-            return new ChannelParams(ref, channelId, localNodeId, remoteNodeId, funder, announced, format, funding,
-                    capacitySat, local, remote, minimumDepth, anySegwit, closeScript);
-        }
-    }
-
     static void register(KryoRegistry.Builder table) {
-        table.former(ChannelParams.class, 1, ParamsV1.class, ParamsV1::now);
         table.former(Settlement.Fulfilled.class, 1, FulfilledV1.class, old -> new Settlement.Fulfilled(old.preimage));
         table.former(Settlement.Failed.class, 1, FailedV1.class, old -> new Settlement.Failed(old.reason));
         table.former(Assignment.ToChannel.class, 1, ToChannelV1.class, ToChannelV1::now);

@@ -42,10 +42,12 @@ public final class KryoRegistry {
     private final Map<Class<?>, Entry> byType = new HashMap<>();
     private final Map<Integer, Entry> byId = new HashMap<>();
     private final Map<Class<?>, Form<?>> forms;
+    private final Map<Integer, Integer> nestedVersions;
     private final ClusterVersion clusterVersion;
 
     private KryoRegistry(Builder builder) {
         forms = Map.copyOf(builder.forms);
+        nestedVersions = Map.copyOf(builder.nestedVersions);
         clusterVersion = builder.clusterVersion;
         builder.resolve();
         builder.ids.forEach((type, id) -> add(entry(id, type, forms.get(type))));
@@ -88,7 +90,8 @@ public final class KryoRegistry {
     /** All that may be written now, a line for each class: its number, and its version or its constants' numbers. */
     public List<String> written() {
         return entries.stream().flatMap(entry -> switch (forms.get(entry.type())) {
-            case RecordForm<?> composed when composed.written() == 0 -> Stream.<String>empty();
+            case RecordForm<?> composed when composed.written() == 0 ->
+                    Stream.ofNullable(nestedVersions.get(entry.id())).map(version -> entry.id() + " v" + version);
             case RecordForm<?> composed -> Stream.of(entry.id() + " v" + composed.written());
             case EnumForm<?> numbered -> Stream.of(numbered.written()).filter(numbers -> !numbers.isEmpty())
                     .map(numbers -> entry.id() + " " + numbers);
@@ -152,6 +155,7 @@ public final class KryoRegistry {
         private final Map<Class<?>, Form<?>> forms = new LinkedHashMap<>();
         private final Map<Class<?>, Integer> ids = new LinkedHashMap<>();
         private final Map<Integer, Class<?>> types = new HashMap<>();
+        private final Map<Integer, Integer> nestedVersions = new HashMap<>();
         private final List<Consumer<Forms>> formers = new ArrayList<>();
         private final ClusterVersion clusterVersion;
 
@@ -184,6 +188,16 @@ public final class KryoRegistry {
                 }
                 form.resolveFormer(version, shape, (Function<Object, Object>) (Function<?, ?>) upcast, known);
             });
+            return this;
+        }
+
+        /**
+         * A former version as a component of other former shapes. It is for a record that has lost components, which
+         * the records around it have taken over: their upcasts need it as it was, and their downcasts write it so.
+         */
+        public Builder nested(Class<? extends Record> type, int version, Class<? extends Record> shape) {
+            forms.put(shape, new RecordForm<>(ids.get(type), shape, version));
+            nestedVersions.put(ids.get(type), version);
             return this;
         }
 

@@ -79,8 +79,8 @@ class SimulationOverKryoTest {
         Funded funded = live.funded();
         Debts debts = new Debts(funded.debts().upstream(), Map.of(), funded.debts().history(),
                 funded.debts().revoked());
-        return live.with(new Funded(funded.commitments(), debts, funded.fundingTx(), funded.shortChannelId(),
-                funded.remoteReady(), funded.remoteAlias(), funded.remoteHalf(), funded.localShutdown(),
+        return live.with(new Funded(funded.commitments(), debts,
+                funded.remoteReady(), funded.remoteAlias(), funded.localShutdown(),
                 funded.remoteShutdown(), funded.openedAtHeight(), funded.highestClosingPerKw(),
                 funded.chosenClosingPerKw(), Optional.empty()));
     }

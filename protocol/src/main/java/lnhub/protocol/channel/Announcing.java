@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.crypto.PublicKey;
@@ -29,7 +30,7 @@ final class Announcing {
         DecisionDraft draft = new DecisionDraft(link);
         int beyond = depth(state, height) - context.policy().announceDepth();
         // A block may have been missed: until the peer's half is there, ours is offered again.
-        if (beyond == 0 || beyond > 0 && state.funded().remoteHalf().isEmpty()) {
+        if (beyond == 0 || beyond > 0 && state.funded().funding().remoteAnnouncement().isEmpty()) {
             announce(state, draft, context);
         }
         return draft.decision();
@@ -38,7 +39,7 @@ final class Announcing {
     /** Whether the funding has been deep enough for longer than one block, and the peer has done its part. */
     static boolean isOver(Normal state, int height, ChannelPolicy policy) {
         return depth(state, height) > policy.announceDepth()
-                && (state.funded().remoteHalf().isPresent() || !state.funded().params().announced());
+                && (state.funded().funding().remoteAnnouncement().isPresent() || !state.funded().params().announced());
     }
 
     /** Sends our half where it may be sent, and the whole where the peer's half is known. */
@@ -58,13 +59,12 @@ final class Announcing {
         }
         ChannelParams params = state.funded().params();
         ChannelAnnouncement unsigned = unsigned(state, context);
-        Bytes32 hash = GossipSigning.signedHash(unsigned);
         draft.effect(new Effect.Send(new AnnouncementSignatures(params.channelId(),
                 state.funded().shortChannelId().orElseThrow(), context.nodeKey().signChannelAnnouncement(unsigned),
-                context.signer().signFunding(hash), TlvStream.EMPTY)));
-        state.funded().remoteHalf().ifPresent(half -> draft.effect(
-                new Effect.AnnounceChannel(complete(state, half, context), params.capacitySat(),
-                        params.funding())));
+                context.signer().signAnnouncement(unsigned), TlvStream.EMPTY)));
+        state.funded().funding().remoteAnnouncement().ifPresent(half -> draft.effect(
+                new Effect.AnnounceChannel(complete(state, half, context), state.funded().funding().capacitySat(),
+                        state.funded().funding().outPoint())));
     }
 
     private static boolean isAllowed(Normal state, Link link, Context context) {
@@ -110,9 +110,9 @@ final class Announcing {
         Violation.check(funded.params().announced(), "the channel was opened without announce_channel");
         Bytes32 hash = GossipSigning.signedHash(unsigned(state, context));
         Violation.check(Secp256k1.verify(hash, message.nodeSignature(), funded.params().remoteNodeId())
-                && Secp256k1.verify(hash, message.bitcoinSignature(), funded.params().remote().basepoints().funding()),
+                && Secp256k1.verify(hash, message.bitcoinSignature(), funded.funding().remoteKey()),
                 "invalid signature in announcement_signatures");
-        if (funded.remoteHalf().isPresent()) {
+        if (funded.funding().remoteAnnouncement().isPresent()) {
             return state;
         }
         Event.AnnouncementSigned half =
@@ -129,11 +129,10 @@ final class Announcing {
         return announcement(state, context, NONE, NONE, NONE, NONE);
     }
 
-    private static ChannelAnnouncement complete(Normal state, Event.AnnouncementSigned half, Context context) {
+    private static ChannelAnnouncement complete(Normal state, Funding.Announcement half, Context context) {
         ChannelAnnouncement unsigned = unsigned(state, context);
-        Bytes32 hash = GossipSigning.signedHash(unsigned);
         Signature node = context.nodeKey().signChannelAnnouncement(unsigned);
-        Signature funding = context.signer().signFunding(hash);
+        Signature funding = context.signer().signAnnouncement(unsigned);
         return weAreNode1(state.funded().params())
                 ? announcement(state, context, node, half.nodeSignature(), funding, half.bitcoinSignature())
                 : announcement(state, context, half.nodeSignature(), node, half.bitcoinSignature(), funding);
@@ -143,8 +142,8 @@ final class Announcing {
             Signature bitcoin1, Signature bitcoin2) {
         ChannelParams params = state.funded().params();
         boolean first = weAreNode1(params);
-        PublicKey localFunding = params.local().basepoints().funding();
-        PublicKey remoteFunding = params.remote().basepoints().funding();
+        PublicKey localFunding = state.funded().funding().localKey();
+        PublicKey remoteFunding = state.funded().funding().remoteKey();
         return new ChannelAnnouncement(node1, node2, bitcoin1, bitcoin2, Features.EMPTY, context.chainHash(),
                 state.funded().shortChannelId().orElseThrow(),
                 first ? params.localNodeId() : params.remoteNodeId(),

@@ -99,12 +99,12 @@ public record AwaitingSignature(Funded funded) implements Live {
     private Decision neverFunded(Link link) {
         Decision ended = abandon(link, Closed.RESTARTED);
         return ended.and(Decision.of(ended.link(), new Effect.Alert("its opening was interrupted and is given up."
-                + " Should " + funded.params().funding() + " get into a block after all, restore it from a copy"
+                + " Should " + funded.funding().outPoint() + " get into a block after all, restore it from a copy"
                 + " of channel.backup that is older than this")));
     }
 
     private Decision findFunding(Link link) {
-        return Decision.of(link, new Effect.FindFunding(funded.params().funding()));
+        return Decision.of(link, new Effect.FindFunding(funded.funding().outPoint()));
     }
 
     @Override
@@ -117,10 +117,10 @@ public record AwaitingSignature(Funded funded) implements Live {
         Commitments commitments = funded.commitments();
         Commitment ours = CommitmentTransactions.local(commitments, context.signer(), 0, View.LOCAL);
         if (!Secp256k1.verify(ours.sighash(), message.signature(),
-                commitments.params().remote().basepoints().funding())) {
+                commitments.funding().remoteKey())) {
             return abandon(link, "invalid signature of the first commitment in funding_signed");
         }
-        OutPoint funding = commitments.params().funding();
+        OutPoint funding = commitments.funding().outPoint();
         List<Effect> effects = funded.fundingTx().<List<Effect>>map(transaction -> List.of(Live.watch(funded),
                         new Effect.PublishTx(transaction),
                         new Effect.Answer(new Effect.Outcome.FundingPublished(funding))))
@@ -148,7 +148,8 @@ public record AwaitingSignature(Funded funded) implements Live {
     public ChannelState applyHere(Event event) {
         return switch (event) {
             case Event.FundingSignedReceived signed ->
-                    new AwaitingReady(funded.with(funded.commitments().withRemoteSignature(signed.signature())));
+                    new AwaitingReady(funded.with(funded.commitments().with(
+                            funded.funding().signed(signed.signature(), List.of()))));
             default -> Live.impossible(this, event);
         };
     }

@@ -48,9 +48,9 @@ public record Balances(long localMsat, long remoteMsat, long commitFeeSat, long 
         return new Balances(spec.toHolderMsat(), spec.toOtherMsat(),
                 Trimming.commitmentFeeSat(params.format(), spec.feeratePerKw(), untrimmed),
                 params.format().anchorsSat(), params.format().commitmentWeight(untrimmed), spec.feeratePerKw(),
-                spec.htlcs().stream().map(htlc -> inFlight(commitments, htlc)).toList(), commitments.local().number(),
+                spec.htlcs().stream().map(htlc -> inFlight(commitments, htlc)).toList(), commitments.localNumber(),
                 commitments.sentMsat(), commitments.receivedMsat(),
-                params.funder() ? params.capacitySat() * 1000 - startMsat : startMsat);
+                params.funder() ? commitments.funding().capacitySat() * 1000 - startMsat : startMsat);
     }
 
     private static int untrimmed(ChannelParams params, CommitmentSpec spec) {

@@ -32,7 +32,7 @@ public record Capacity(boolean open, long sendableMsat, long receivableMsat, int
                 - (params.funder() ? feesMsat : 0);
         if (params.funder()) {
             sendable = Math.min(sendable,
-                    spec.toOtherMsat() - CrossingBuffer.funderKeepsMsat(params, spec.otherHtlcs() + 1));
+                    spec.toOtherMsat() - CrossingBuffer.funderKeepsMsat(commitments, spec.otherHtlcs() + 1));
         }
         long receivable = spec.toHolderMsat() - params.local().channelReserveSat() * 1000
                 - (params.funder() ? 0 : feesMsat);

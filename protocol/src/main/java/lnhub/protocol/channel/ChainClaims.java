@@ -9,11 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
-import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.ChainTransaction;
@@ -58,18 +57,18 @@ final class ChainClaims {
 
     private ChainClaims(OnChain state, ChainFacts.Spend spend) {
         this.state = state;
-        this.channel = channel(state.funded().params());
+        this.channel = channel(state.funded().commitments());
         this.spend = spend;
         this.transaction = ChainTransaction.parse(spend.transaction());
     }
 
-    static FundedChannel channel(ChannelParams params) {
-        return new FundedChannel(params.localCommitment(), params.remoteCommitment(), params.local().basepoints(),
-                params.remote().basepoints());
+    static FundedChannel channel(Commitments commitments) {
+        return new FundedChannel(commitments.localCommitment(), commitments.remoteCommitment(),
+                commitments.params().local().basepoints(), commitments.params().remote().basepoints());
     }
 
     /** Empty while nothing has spent the funding output. */
-    static Optional<ChainClaims> of(OnChain state, Signer signer) {
+    static Optional<ChainClaims> of(OnChain state, ChannelSigner signer) {
         return state.facts().spend().map(spend -> new ChainClaims(state, spend).find(signer));
     }
 
@@ -79,13 +78,13 @@ final class ChainClaims {
      *
      * @param told one of them, whatever else is known
      */
-    static List<OutPoint> takenBy(ChainTransaction transaction, OutPoint told, OnChain state, Signer signer) {
+    static List<OutPoint> takenBy(ChainTransaction transaction, OutPoint told, OnChain state, ChannelSigner signer) {
         Set<OutPoint> watched = of(state, signer).map(ChainClaims::watched).orElse(Set.of());
         return Stream.concat(Stream.of(told), transaction.inputs().stream().map(ChainTransaction.Input::outPoint)
                 .filter(output -> !output.equals(told) && watched.contains(output))).toList();
     }
 
-    private ChainClaims find(Signer signer) {
+    private ChainClaims find(ChannelSigner signer) {
         switch (spend.kind()) {
             case FundingSpend.MutualClose close -> { }
             case FundingSpend.Ours ours when ours.age() == FundingSpend.Age.CURRENT -> ours(ours.number(), signer);
@@ -99,11 +98,11 @@ final class ChainClaims {
         return this;
     }
 
-    private void ours(long number, Signer signer) {
+    private void ours(long number, ChannelSigner signer) {
         Commitments commitments = state.funded().commitments();
         Commitment commitment = CommitmentTransactions.local(commitments, signer, number, View.LOCAL);
         OurCommitmentClaims ours = new OurCommitmentClaims(channel, signer.commitmentPoint(number));
-        claims.addAll(ours.of(commitment, commitments.local().htlcSignatures(), spend.height(),
+        claims.addAll(ours.of(commitment, commitments.funding().htlcSignatures(), spend.height(),
                 htlc -> preimage(htlc, htlc.offeredByHolder())));
         htlcOutputs(commitment, true);
         secondStages(ours);
@@ -113,7 +112,7 @@ final class ChainClaims {
      * Its HTLCs are not known. But what has taken one for us pays to the same script as our balance. It may as well be
      * the peer's, if he has named our keys as his own: then to_remote is our balance.
      */
-    private void forgotten(FundingSpend.Ours commitment, Signer signer) {
+    private void forgotten(FundingSpend.Ours commitment, ChannelSigner signer) {
         OurCommitmentClaims ours = new OurCommitmentClaims(channel, signer.commitmentPoint(commitment.number()));
         claims.addAll(ours.toLocal(transaction, spend.height(), commitment.age() == FundingSpend.Age.OUTDATED));
         forgottenHtlcs.addAll(ours.htlcOutputs(transaction));

@@ -8,6 +8,7 @@ import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.wire.ChannelReestablish;
 
 /**
@@ -18,23 +19,26 @@ import lnhub.protocol.wire.ChannelReestablish;
  * @param abandoned whether it was given up without its funding in a block
  * @param signed where that funding is ours and may still come: the peer may have forgotten the channel by then
  */
-public record Closed(ChannelParams params, Debts debts, String how, boolean lost, boolean abandoned,
-        Optional<Commitments> signed) implements ChannelState {
+public record Closed(ChannelParams params, FundingOutput funding, Debts debts, String how, boolean lost,
+        boolean abandoned, Optional<Commitments> signed) implements ChannelState {
     /** How an abandoned channel has ended. It is in journals: it stays as it is. */
     public static final String GIVEN_UP = "the operator has given it up";
     /** The same of one whose funding was not found after a start: the database may have lost funding_signed. */
     static final String RESTARTED = "restarted before funding_signed";
 
     static Closed of(Live state, String how) {
-        return new Closed(state.funded().params(), state.funded().debts(), how, state.isLost(), false,
+        return new Closed(state.funded().params(), state.funded().funding().output(), state.funded().debts(), how,
+                state.isLost(), false,
                 Optional.empty());
     }
 
     static Closed withoutFunding(Live state, String how) {
         Funded funded = state.funded();
         boolean signed = how.equals(GIVEN_UP) && funded.params().funder() && !(state instanceof AwaitingSignature);
-        return new Closed(funded.params(), funded.debts().owing(OfferedOutcomes.withoutFunding(state)), how,
-                state.isLost(), true, signed ? Optional.of(funded.commitments()) : Optional.empty());
+        return new Closed(funded.params(), funded.funding().output(),
+                funded.debts().owing(OfferedOutcomes.withoutFunding(state)), how,
+                state.isLost(), true, signed ? Optional.of(funded.commitments().with(funded.funding().stripped()))
+                : Optional.empty());
     }
 
     /** Whether our money may come all the same: anybody who has kept the funding transaction can publish it. */
@@ -43,7 +47,7 @@ public record Closed(ChannelParams params, Debts debts, String how, boolean lost
     }
 
     Closed with(Debts debts) {
-        return new Closed(params, debts, how, lost, abandoned, signed);
+        return new Closed(params, funding, debts, how, lost, abandoned, signed);
     }
 
     @Override

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ChildTransaction;
 import lnhub.protocol.claims.ClaimRequest;
@@ -41,7 +41,7 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
 
     /** Nothing is signed from here on, but an older database comes here by finding the close in the mempool. */
     @Override
-    public Optional<Command> lossProvedBy(ChannelMessage message, Signer signer) {
+    public Optional<Command> lossProvedBy(ChannelMessage message, ChannelSigner signer) {
         return message instanceof ChannelReestablish theirs
                 && ReestablishNumbers.provesLoss(funded.commitments(), theirs, signer)
                 ? Optional.of(new Command.FromPeer(theirs)) : Optional.empty();
@@ -98,7 +98,7 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
     static Optional<Closing> inMempool(Funded funded, Link link, Context context) {
         return link.chain().spend().map(VolatileChainState.Seen::transaction)
                 .filter(seen -> funded.maySignClose() && new NegotiatingClose(funded)
-                        .isAgreed(new Command.OutputSpentUnconfirmed(funded.params().funding(), seen), context))
+                        .isAgreed(new Command.OutputSpentUnconfirmed(funded.funding().outPoint(), seen), context))
                 .map(seen -> new Closing(funded, seen));
     }
 
@@ -170,7 +170,7 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
     }
 
     private long feeSat(ChainTransaction close) {
-        return funded.params().capacitySat()
+        return funded.funding().capacitySat()
                 - close.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
     }
 

@@ -11,6 +11,7 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -130,7 +131,8 @@ public sealed interface Command {
     }
 
     /** A backup has this channel. One that is known needs none, and stays what it is. See {@link Event.Restored}. */
-    record Restore(ChannelParams params, Optional<ShortChannelId> place, int openedAtHeight) implements Command {
+    record Restore(ChannelParams params, FundingOutput funding, Optional<ShortChannelId> place, int openedAtHeight)
+            implements Command {
     }
 
     /** Close alone, on chain. */

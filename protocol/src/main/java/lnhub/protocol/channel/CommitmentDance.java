@@ -104,7 +104,7 @@ final class CommitmentDance {
             takeRateBack(after.funded().commitments(), draft, context);
         }
         Forwarding.requestSign(after.funded().commitments(), draft);
-        long revoked = commitments.local().number();
+        long revoked = commitments.localNumber();
         RevokeAndAck answer = new RevokeAndAck(commitments.params().channelId(),
                 context.signer().commitmentSecret(revoked), context.signer().commitmentPoint(revoked + 2),
                 TlvStream.EMPTY);

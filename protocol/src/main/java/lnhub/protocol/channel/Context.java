@@ -3,7 +3,7 @@ package lnhub.protocol.channel;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import lnhub.protocol.blinding.Unblinder;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.channel.limits.LimitContext;
 import lnhub.protocol.crypto.PublicKey;
@@ -31,13 +31,14 @@ import lnhub.protocol.wire.ChannelAnnouncement;
  */
 public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines, int followedSince,
         long nowMs, long steadyMs, int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy,
-        Signer signer, NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript, int cltvExpiryDelta, HtlcRoom room)
+        ChannelSigner signer, NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript, int cltvExpiryDelta,
+        HtlcRoom room)
         implements LimitContext, ClaimContext {
     public static final int USUAL_CLTV_EXPIRY_DELTA = 80;
 
     /** For a node that forwards nothing, or by the usual terms. */
     public Context(PublicKey nodeId, int blockHeight, int heightForDeadlines, int followedSince, long nowMs,
-            int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy, Signer signer,
+            int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy, ChannelSigner signer,
             NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript) {
         this(nodeId, blockHeight, heightForDeadlines, followedSince, nowMs, nowMs, feeratePerKw, feerates, chainHash,
                 policy, signer, nodeKey, relay, walletScript, USUAL_CLTV_EXPIRY_DELTA, HtlcRoom.AMPLE);

@@ -46,7 +46,7 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
     /** A mutual close, whose lock time no commitment has (BOLT 3), or what the peer could publish at any time. */
     private static boolean isHarmless(Live state, Bytes seen, Context context) {
         ChainTransaction spend = ChainTransaction.parse(seen);
-        if (!UnilateralClose.spendsOurs(state.funded().params(), spend)) {
+        if (!UnilateralClose.spendsOurs(state.funded().funding(), spend)) {
             return false;
         }
         FundingSpend kind = UnilateralClose.kind(state, context.signer(), seen);
@@ -91,7 +91,7 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
             case Command.PeerError error -> Decision.none(link.with(link.patience().rebuffed(context.nowMs())));
             case Command.UpstreamExpiring expiring -> giveUp(expiring, link, context);
             case Command.NewBlock block when funded.missingTx(link).isPresent() ->
-                    Decision.of(link, new Effect.FindFunding(funded.params().funding()));
+                    Decision.of(link, new Effect.FindFunding(funded.funding().outPoint()));
             // We do not publish it any more: only the peer could close the channel, and may have forgotten it.
             case Command.FundingFound found when !found.published() -> Decision.of(link, funded.missingTx(link)
                     .map(Effect.ReleaseFunding::new).stream().toArray(Effect.Unbinding[]::new));
@@ -122,7 +122,7 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
         close.map(Effect.PublishAgain::new).ifPresent(draft::effect);
         // Not only with the next block: from then on the wallet may publish it, for a claim that lacks coins.
         if (link.chain().unfunded() && funded.fundingTx().isPresent()) {
-            draft.effect(new Effect.FindFunding(funded.params().funding()));
+            draft.effect(new Effect.FindFunding(funded.funding().outPoint()));
         }
         Forwarding.repeatDebts(this, draft, context);
         // What was told before the loss was known is not told again.

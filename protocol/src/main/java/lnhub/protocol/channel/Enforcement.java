@@ -249,7 +249,7 @@ final class Enforcement {
     /** The funding output is watched on: after a reorganisation another transaction may spend it. */
     private void watch(ChainClaims claims) {
         ChainFacts facts = state.facts();
-        OutPoint funding = state.funded().params().funding();
+        OutPoint funding = state.funded().funding().outPoint();
         Set<OutPoint> outputs = new TreeSet<>();
         outputs.add(funding);
         outputs.addAll(claims.watched());

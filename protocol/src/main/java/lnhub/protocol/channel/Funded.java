@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
@@ -11,11 +12,7 @@ import lnhub.protocol.units.ShortChannelId;
 /**
  * What every state has in which money is at stake.
  *
- * @param fundingTx signed, where we are the funder: see {@link #missingTx}. Empty where somebody else publishes
- *     what we fund the channel with
- * @param shortChannelId once the funding is deep enough for us
  * @param remoteReady whether the peer has sent channel_ready
- * @param remoteHalf the peer's announcement_signatures
  * @param localShutdown the script of our shutdown, once we want to close; the peer may not have been told yet
  * @param remoteShutdown the script of the peer's shutdown, once received
  * @param openedAtHeight block height when the channel was made
@@ -24,11 +21,9 @@ import lnhub.protocol.units.ShortChannelId;
  * @param localShutdownFirst whether we wanted to close before the peer did; empty while neither does, and where a
  *     snapshot is too old to tell
  */
-public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundingTx,
-        Optional<ShortChannelId> shortChannelId, boolean remoteReady, Optional<ShortChannelId> remoteAlias,
-        Optional<Event.AnnouncementSigned> remoteHalf, Optional<Bytes> localShutdown, Optional<Bytes> remoteShutdown,
-        int openedAtHeight, OptionalInt highestClosingPerKw, OptionalInt chosenClosingPerKw,
-        Optional<Boolean> localShutdownFirst) {
+public record Funded(Commitments commitments, Debts debts, boolean remoteReady, Optional<ShortChannelId> remoteAlias,
+        Optional<Bytes> localShutdown, Optional<Bytes> remoteShutdown, int openedAtHeight,
+        OptionalInt highestClosingPerKw, OptionalInt chosenClosingPerKw, Optional<Boolean> localShutdownFirst) {
     /** So many blocks deep a block's reward can be spent (Bitcoin's consensus rules). */
     static final int COINBASE_MATURITY = 100;
     /** What is so deep is taken to stay. */
@@ -66,10 +61,22 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
         return commitments.params();
     }
 
+    public Funding funding() {
+        return commitments.funding();
+    }
+
+    /** See {@link Funding#transaction} and {@link #missingTx}. */
+    public Optional<Bytes> fundingTx() {
+        return funding().transaction();
+    }
+
+    public Optional<ShortChannelId> shortChannelId() {
+        return funding().shortChannelId();
+    }
+
     Funded with(Commitments commitments) {
-        return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
-                localShutdownFirst);
+        return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, remoteShutdown, openedAtHeight,
+                highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
     }
 
     Funded shown() {
@@ -77,14 +84,13 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
     }
 
     Funded with(Debts debts) {
-        return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
-                localShutdownFirst);
+        return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, remoteShutdown, openedAtHeight,
+                highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
     }
 
     /** Our funding transaction while it is not deep: not yet, or after a reorganisation not any more. */
     Optional<Bytes> missingTx(Link link) {
-        return fundingTx.filter(tx -> shortChannelId.isEmpty() || link.chain().unfunded());
+        return fundingTx().filter(tx -> shortChannelId().isEmpty() || link.chain().unfunded());
     }
 
     /** Nobody else may have it: a mempool can lose what a block has given back. */
@@ -93,39 +99,32 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
     }
 
     Funded confirmed(ShortChannelId id) {
-        return new Funded(commitments, debts, fundingTx, Optional.of(id), remoteReady, remoteAlias,
-                remoteHalf, localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
-                localShutdownFirst);
+        return with(commitments.with(funding().confirmed(id)));
     }
 
     Funded remoteReady(Event.ChannelReadyReceived event) {
-        return new Funded(commitments.withRemoteNextPoint(event.nextPoint()), debts, fundingTx, shortChannelId, true,
-                event.alias(), remoteHalf, localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw,
-                chosenClosingPerKw, localShutdownFirst);
+        return new Funded(commitments.withRemoteNextPoint(event.nextPoint()), debts, true, event.alias(), localShutdown,
+                remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
     }
 
     Funded aliased(ShortChannelId alias) {
-        return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, Optional.of(alias), remoteHalf,
-                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
-                localShutdownFirst);
+        return new Funded(commitments, debts, remoteReady, Optional.of(alias), localShutdown, remoteShutdown,
+                openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
     }
 
     Funded announced(Event.AnnouncementSigned half) {
-        return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, Optional.of(half),
-                localShutdown, remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
-                localShutdownFirst);
+        return with(commitments.with(
+                funding().announced(new Funding.Announcement(half.nodeSignature(), half.bitcoinSignature()))));
     }
 
     Funded shutdownDecided(Event.ShutdownDecided decided) {
-        return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                Optional.of(decided.script()), remoteShutdown, openedAtHeight, decided.highestPerKw(),
-                decided.chosenPerKw(), localShutdownFirst);
+        return new Funded(commitments, debts, remoteReady, remoteAlias, Optional.of(decided.script()), remoteShutdown,
+                openedAtHeight, decided.highestPerKw(), decided.chosenPerKw(), localShutdownFirst);
     }
 
     Funded shutdownReceived(Bytes script) {
-        return new Funded(commitments, debts, fundingTx, shortChannelId, remoteReady, remoteAlias, remoteHalf,
-                localShutdown, Optional.of(script), openedAtHeight, highestClosingPerKw, chosenClosingPerKw,
-                localShutdownFirst);
+        return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, Optional.of(script),
+                openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
     }
 
     /**
@@ -138,17 +137,17 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
 
     /** Whether we have sent channel_ready. */
     public boolean localReady() {
-        return shortChannelId.isPresent() || params().zeroConf();
+        return shortChannelId().isPresent() || params().zeroConf();
     }
 
     /** What the node calls it once it is ready: its alias, until it has a short channel id. */
     public Optional<ShortChannelId> routingId() {
-        return shortChannelId.isEmpty() && params().zeroConf() ? Optional.of(params().alias()) : shortChannelId;
+        return shortChannelId().isEmpty() && params().zeroConf() ? Optional.of(params().alias()) : shortChannelId();
     }
 
     /** Whether it is a zero-conf channel whose funding is not deep yet. */
     boolean isOnTrust() {
-        return params().zeroConf() && shortChannelId.isEmpty();
+        return params().zeroConf() && shortChannelId().isEmpty();
     }
 
     /** The same, and the funding is the peer's. Our own is never given up: it may confirm at any time. */
@@ -158,7 +157,8 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
 
     /** No earlier block has its close. Since the height was recorded the blocks just below it may have given way. */
     int unspentBelow() {
-        return Math.max(0, shortChannelId.map(ShortChannelId::blockHeight).orElse(openedAtHeight) - REORGANISED_BLOCKS);
+        return Math.max(0, shortChannelId().map(ShortChannelId::blockHeight)
+                .orElse(openedAtHeight) - REORGANISED_BLOCKS);
     }
 
     /** How long a funding may take to get deep. Where something was pushed to us, also one that is a reward. */
@@ -168,7 +168,7 @@ public record Funded(Commitments commitments, Debts debts, Optional<Bytes> fundi
 
     /** Whether our money comes with a transaction that this channel does not have, and that no block has yet. */
     public boolean awaitsPublication() {
-        return params().funder() && fundingTx.isEmpty() && shortChannelId.isEmpty();
+        return params().funder() && fundingTx().isEmpty() && shortChannelId().isEmpty();
     }
 
     /** No mutual close is signed before this holds. Only an HTLC of ours that is proposed already can follow. */

@@ -36,7 +36,7 @@ public record MempoolSpends(boolean known, Map<OutPoint, ChainTransaction> byInp
     private static Optional<OutPoint> funding(Live state) {
         boolean spent = state instanceof OnChain onChain && onChain.spend().isPresent();
         boolean peersWord = state.funded().awaitsFunding() && !state.funded().params().funder();
-        return spent || peersWord ? Optional.empty() : Optional.of(state.funded().params().funding());
+        return spent || peersWord ? Optional.empty() : Optional.of(state.funded().funding().outPoint());
     }
 
     /** The commitment or mutual close of a channel whose funding output no block has spent. */

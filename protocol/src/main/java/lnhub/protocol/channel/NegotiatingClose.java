@@ -76,7 +76,8 @@ public record NegotiatingClose(Funded funded) implements Live {
     /** Also one to an address that the peer has changed since, or that was lost: no commitment has its lock time. */
     boolean isAgreed(Command.OutputSpentUnconfirmed seen, Context context) {
         ChainTransaction spend = ChainTransaction.parse(seen.transaction());
-        if (!seen.output().equals(funded.params().funding()) || !UnilateralClose.spendsOurs(funded.params(), spend)) {
+        if (!seen.output().equals(funded.funding().outPoint())
+                || !UnilateralClose.spendsOurs(funded.funding(), spend)) {
             return false;
         }
         FundingSpend kind = UnilateralClose.kind(this, context.signer(), seen.transaction());
@@ -252,7 +253,7 @@ public record NegotiatingClose(Funded funded) implements Live {
     private Decision propose(long wantedSat, Link link, Context context) {
         boolean halves = funded.params().funder() && balanceSat(true) - wantedSat == balanceSat(false);
         long feeSat = halves ? wantedSat + 1 : wantedSat;
-        Signature signature = context.signer().signFunding(closing(feeSat, highestDustSat()).sighash());
+        Signature signature = context.signer().signClosing(closing(feeSat, highestDustSat()));
         return Decision.recorded(link.with(link.closingFees().sending(feeSat)), new Event.ClosingSignedSent(feeSat),
                 new Effect.SendBinding(message(signature, feeSat, link, context)));
     }
@@ -266,7 +267,7 @@ public record NegotiatingClose(Funded funded) implements Live {
     }
 
     private Decision agree(ClosingTransaction closing, ClosingSigned message, Link link, Context context) {
-        Signature ours = context.signer().signFunding(closing.sighash());
+        Signature ours = context.signer().signClosing(closing);
         Bytes transaction = closing.signed(ours, message.signature());
         List<Effect> effects = new ArrayList<>();
         if (link.closingFees().sentSat() != message.feeSat()) {
@@ -292,7 +293,7 @@ public record NegotiatingClose(Funded funded) implements Live {
             variants.add(closing(message.feeSat(), params.remote().dustLimitSat()));
         }
         for (ClosingTransaction closing : variants) {
-            if (Secp256k1.verify(closing.sighash(), message.signature(), params.remote().basepoints().funding())) {
+            if (Secp256k1.verify(closing.sighash(), message.signature(), funded.funding().remoteKey())) {
                 Violation.check(closing.isRelayable(), "an output of the closing transaction is dust for its script");
                 return closing;
             }
@@ -304,8 +305,8 @@ public record NegotiatingClose(Funded funded) implements Live {
     private ClosingTransaction closing(long feeSat, long dustLimitSat) {
         ChannelParams params = funded.params();
         try {
-            return ClosingTransaction.build(params.funding(), params.capacitySat(),
-                    params.local().basepoints().funding(), params.remote().basepoints().funding(), params.funder(),
+            return ClosingTransaction.build(funded.funding().outPoint(), funded.funding().capacitySat(),
+                    funded.funding().localKey(), funded.funding().remoteKey(), params.funder(),
                     funded.localShutdown().orElseThrow(), funded.remoteShutdown().orElseThrow(),
                     balanceSat(true), balanceSat(false), feeSat, dustLimitSat);
         } catch (IllegalArgumentException unbuildable) {

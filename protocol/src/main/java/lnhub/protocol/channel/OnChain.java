@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeePolicy;
@@ -141,7 +141,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
 
     /** Nothing is signed from here on, but what was closed may have been an old state: see {@link #answer}. */
     @Override
-    public Optional<Command> lossProvedBy(ChannelMessage message, Signer signer) {
+    public Optional<Command> lossProvedBy(ChannelMessage message, ChannelSigner signer) {
         return !lost && message instanceof ChannelReestablish theirs
                 && ReestablishNumbers.provesLoss(funded.commitments(), theirs, signer)
                 ? Optional.of(new Command.FromPeer(theirs)) : Optional.empty();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.transactions.OutPoint;
@@ -34,7 +34,7 @@ public record OnChainBalances(long limboSat, long recoveredSat, int maturityHeig
     }
 
     /** Empty while nothing has spent the funding output. */
-    public static Optional<OnChainBalances> of(OnChain state, Signer signer) {
+    public static Optional<OnChainBalances> of(OnChain state, ChannelSigner signer) {
         return ChainClaims.of(state, signer).map(claims -> of(state, claims));
     }
 

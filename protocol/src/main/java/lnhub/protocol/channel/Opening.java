@@ -45,7 +45,7 @@ final class Opening {
         return new OpenChannel(context.chainHash(), terms.temporaryChannelId(), terms.fundingSat(), terms.pushMsat(),
                 local.dustLimitSat(), local.maxHtlcValueInFlightMsat(), local.channelReserveSat(),
                 local.htlcMinimumMsat(), terms.feeratePerKw(), local.toSelfDelay(), local.maxAcceptedHtlcs(),
-                keys.funding(), keys.revocation(), keys.payment(), keys.delayedPayment(), keys.htlc(),
+                context.signer().fundingKey(), keys.revocation(), keys.payment(), keys.delayedPayment(), keys.htlc(),
                 context.signer().commitmentPoint(0), terms.announce() ? ANNOUNCE_CHANNEL : 0,
                 ChannelTlvs.opening(Optional.of(local.upfrontShutdownScript().orElse(Bytes.EMPTY)),
                         channelType(terms.format()).or(terms.variations())));
@@ -57,20 +57,20 @@ final class Opening {
         Basepoints keys = local.basepoints();
         return new AcceptChannel(terms.temporaryChannelId(), local.dustLimitSat(), local.maxHtlcValueInFlightMsat(),
                 local.channelReserveSat(), local.htlcMinimumMsat(), terms.zeroConf() ? 0 : terms.minimumDepth(),
-                local.toSelfDelay(), local.maxAcceptedHtlcs(), keys.funding(), keys.revocation(), keys.payment(),
-                keys.delayedPayment(), keys.htlc(), context.signer().commitmentPoint(0),
+                local.toSelfDelay(), local.maxAcceptedHtlcs(), context.signer().fundingKey(), keys.revocation(),
+                keys.payment(), keys.delayedPayment(), keys.htlc(), context.signer().commitmentPoint(0),
                 ChannelTlvs.opening(Optional.of(local.upfrontShutdownScript().orElse(Bytes.EMPTY)), channelType));
     }
 
     static SideParams theirs(OpenChannel m, boolean anySegwit) {
-        return new SideParams(new Basepoints(m.fundingPubkey(), m.revocationBasepoint(), m.paymentBasepoint(),
+        return new SideParams(new Basepoints(m.revocationBasepoint(), m.paymentBasepoint(),
                 m.delayedPaymentBasepoint(), m.htlcBasepoint()), m.dustLimitSat(), m.maxHtlcValueInFlightMsat(),
                 m.channelReserveSat(), m.htlcMinimumMsat(), m.toSelfDelay(), m.maxAcceptedHtlcs(),
                 upfront(ChannelTlvs.upfrontShutdownScript(m.tlvs()), anySegwit));
     }
 
     static SideParams theirs(AcceptChannel m, boolean anySegwit) {
-        return new SideParams(new Basepoints(m.fundingPubkey(), m.revocationBasepoint(), m.paymentBasepoint(),
+        return new SideParams(new Basepoints(m.revocationBasepoint(), m.paymentBasepoint(),
                 m.delayedPaymentBasepoint(), m.htlcBasepoint()), m.dustLimitSat(), m.maxHtlcValueInFlightMsat(),
                 m.channelReserveSat(), m.htlcMinimumMsat(), m.toSelfDelay(), m.maxAcceptedHtlcs(),
                 upfront(ChannelTlvs.upfrontShutdownScript(m.tlvs()), anySegwit));
@@ -164,7 +164,7 @@ final class Opening {
         long feesMsat = Tally.feesMsat(terms.format(), terms.feeratePerKw(), 0, 1);
         long funderMsat = terms.funder() ? terms.localMsat() : terms.remoteMsat();
         Violation.check(funderMsat >= feesMsat, "the funder cannot pay the fee of the first commitment");
-        long localReserve = terms.remote().orElseThrow().channelReserveSat() * 1000;
+        long localReserve = terms.remote().orElseThrow().params().channelReserveSat() * 1000;
         long remoteReserve = terms.local().channelReserveSat() * 1000;
         Violation.check(terms.localMsat() - (terms.funder() ? feesMsat : 0) > localReserve
                 || terms.remoteMsat() - (terms.funder() ? 0 : feesMsat) > remoteReserve,

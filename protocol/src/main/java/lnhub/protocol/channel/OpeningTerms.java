@@ -7,6 +7,7 @@ import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -24,13 +25,16 @@ import lnhub.protocol.wire.Features;
  */
 public record OpeningTerms(ChannelRef ref, PublicKey remoteNodeId, Bytes32 temporaryChannelId, boolean funder,
         boolean announce, CommitmentFormat format, long fundingSat, long pushMsat, int feeratePerKw,
-        SideParams local, Optional<SideParams> remote, Optional<PublicKey> remoteFirstPoint, int minimumDepth,
-        Bytes closeScript, OptionalInt fundingFeeratePerKw, Optional<CoinChoice> coins, boolean aliasOnly,
-        boolean zeroConf) {
+        SideParams local, Optional<Remote> remote, int minimumDepth, Bytes closeScript,
+        OptionalInt fundingFeeratePerKw, Optional<CoinChoice> coins, boolean aliasOnly, boolean zeroConf) {
 
-    OpeningTerms accepted(SideParams remote, PublicKey remoteFirstPoint, int minimumDepth, SideParams local) {
+    /** What the peer's open_channel or accept_channel says of the peer. */
+    public record Remote(SideParams params, PublicKey fundingKey, PublicKey firstPoint) {
+    }
+
+    OpeningTerms accepted(Remote remote, int minimumDepth) {
         return new OpeningTerms(ref, remoteNodeId, temporaryChannelId, funder, announce, format, fundingSat, pushMsat,
-                feeratePerKw, local, Optional.of(remote), Optional.of(remoteFirstPoint), minimumDepth, closeScript,
+                feeratePerKw, local, Optional.of(remote), minimumDepth, closeScript,
                 fundingFeeratePerKw, coins, aliasOnly, zeroConf);
     }
 
@@ -49,11 +53,15 @@ public record OpeningTerms(ChannelRef ref, PublicKey remoteNodeId, Bytes32 tempo
 
     ChannelParams params(OutPoint funding, PublicKey localNodeId, boolean anySegwit) {
         return new ChannelParams(ref, ChannelParams.channelId(funding), localNodeId, remoteNodeId, funder, announce,
-                format, funding, fundingSat, local, remote.orElseThrow(), minimumDepth, anySegwit, closeScript,
+                format, local, remote.orElseThrow().params(), minimumDepth, anySegwit, closeScript,
                 aliasOnly, zeroConf);
     }
 
+    FundingOutput funding(OutPoint outPoint, PublicKey localKey) {
+        return new FundingOutput(outPoint, fundingSat, localKey, remote.orElseThrow().fundingKey());
+    }
+
     Event.Opened opened(int height) {
-        return new Event.Opened(localMsat(), remoteMsat(), feeratePerKw, remoteFirstPoint.orElseThrow(), height);
+        return new Event.Opened(localMsat(), remoteMsat(), feeratePerKw, remote.orElseThrow().firstPoint(), height);
     }
 }

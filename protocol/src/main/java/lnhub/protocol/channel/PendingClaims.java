@@ -63,7 +63,7 @@ public final class PendingClaims {
         }
         PublishedClaim close = asClaim(mempool.close(state)
                 .orElseGet(() -> ChainTransaction.parse(state.transaction().orElseThrow())));
-        OutPoint funding = state.funded().params().funding();
+        OutPoint funding = state.funded().funding().outPoint();
         Optional<Integer> deadline = deadline(HtlcStakes.of(state, context).commitmentDeadline());
         boolean inMempool = !mempool.lacks(close.txid(), funding);
         boolean lacksChild = state.funded().params().format().allowsCpfp() && deadline.filter(due ->
@@ -85,12 +85,12 @@ public final class PendingClaims {
     }
 
     private PublishedClaim asClaim(ChainTransaction close) {
-        long feeSat = state.funded().params().capacitySat()
+        long feeSat = state.funded().funding().capacitySat()
                 - close.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
         long strippedBytes = FUNDING_SPEND_BYTES
                 + close.outputs().stream().mapToLong(output -> OUTPUT_BYTES + output.scriptPubkey().length()).sum();
         // The fee was rounded down (BOLT 3, "Fee Calculation"); the weight is that of BIP 141.
-        return new PublishedClaim(close.txid(), close.raw(), List.of(state.funded().params().funding()), List.of(),
+        return new PublishedClaim(close.txid(), close.raw(), List.of(state.funded().funding().outPoint()), List.of(),
                 feeSat, (feeSat + 1) * 1000 / (3 * strippedBytes + close.raw().length()), 0);
     }
 

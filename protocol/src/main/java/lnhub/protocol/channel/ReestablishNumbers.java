@@ -1,7 +1,7 @@
 package lnhub.protocol.channel;
 
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.wire.ChannelReestablish;
 
@@ -25,8 +25,8 @@ sealed interface ReestablishNumbers {
         }
     }
 
-    static ReestablishNumbers of(Commitments ours, ChannelReestablish theirs, Signer signer) {
-        long sentRevocations = ours.local().number();
+    static ReestablishNumbers of(Commitments ours, ChannelReestablish theirs, ChannelSigner signer) {
+        long sentRevocations = ours.localNumber();
         long expected = theirs.nextRevocationNumber();
         if (provesLoss(ours, theirs, signer)) {
             return new WeAreBehind(loss(ours, theirs));
@@ -49,13 +49,13 @@ sealed interface ReestablishNumbers {
     /** What a peer is told that has proved it. */
     static String loss(Commitments ours, ChannelReestablish theirs) {
         return "please fail this channel: we have lost our latest state, you are at " + theirs.nextRevocationNumber()
-                + ", we at " + ours.local().number();
+                + ", we at " + ours.localNumber();
     }
 
     /** Only we can have given away the secret of our current commitment, or of a later one. */
-    static boolean provesLoss(Commitments ours, ChannelReestablish theirs, Signer signer) {
+    static boolean provesLoss(Commitments ours, ChannelReestablish theirs, ChannelSigner signer) {
         long expected = theirs.nextRevocationNumber();
-        return expected > ours.local().number() && expected < 1L << 48
+        return expected > ours.localNumber() && expected < 1L << 48
                 && theirs.yourLastPerCommitmentSecret().equals(signer.commitmentSecret(expected - 1));
     }
 
@@ -77,7 +77,7 @@ sealed interface ReestablishNumbers {
         return new Resume(revokeAgain, false);
     }
 
-    private static void checkLastSecret(ChannelReestablish theirs, Signer signer, long expected) {
+    private static void checkLastSecret(ChannelReestablish theirs, ChannelSigner signer, long expected) {
         boolean right = expected == 0
                 || theirs.yourLastPerCommitmentSecret().equals(signer.commitmentSecret(expected - 1));
         if (!right) {

@@ -3,7 +3,7 @@ package lnhub.protocol.channel;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.FundingSpend;
@@ -30,7 +30,7 @@ public record Resolution(Type type, Outcome outcome, OutPoint outPoint, long amo
      * As if the channel ended now. Penalties have none, as in lnd; nor have anchors, which are not watched once their
      * commitment is confirmed.
      */
-    public static List<Resolution> of(OnChain state, Signer signer) {
+    public static List<Resolution> of(OnChain state, ChannelSigner signer) {
         return ChainClaims.of(state, signer).map(claims -> Stream.concat(
                 claims.htlcs().values().stream().map(htlc -> ofHtlc(htlc, state)),
                 claims.all().stream().flatMap(claim -> ofDelayed(claim, state, claims).stream())).toList())

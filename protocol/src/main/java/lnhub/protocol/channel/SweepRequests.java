@@ -168,7 +168,7 @@ final class SweepRequests {
                     new Publication(same.get().transaction(), parent, !utxos.isEmpty())));
             return;
         }
-        Bytes transaction = built.signed(context.signer()::signClaim);
+        Bytes transaction = built.signed(context.signer());
         List<Bytes32> replaces = state.claims().stream().filter(claim -> claim.spendsAny(outputs))
                 .map(PublishedClaim::txid).toList();
         draft.bind(new Event.ClaimPublished(new PublishedClaim(built.txid(), transaction, outputs, utxos,

@@ -1,10 +1,12 @@
 package lnhub.protocol.channel;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.limits.ChannelPolicy;
@@ -14,6 +16,7 @@ import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -119,7 +122,7 @@ public record Unfunded() implements ChannelState {
         OpeningTerms terms = new OpeningTerms(open.ref(), open.remoteNodeId(), open.temporaryChannelId(), true,
                 open.announce(), open.format(), open.fundingSat(), open.pushMsat(),
                 CommitmentFeerate.opening(open.format(), context), local,
-                Optional.empty(), Optional.empty(), 0, open.closeScript(), open.feeratePerKw(), coins,
+                Optional.empty(), 0, open.closeScript(), open.feeratePerKw(), coins,
                 open.aliasOnly(), open.zeroConf());
         return Decision.of(link.with(Optional.of(terms)), new Effect.Send(Opening.open(terms, context)));
     }
@@ -141,10 +144,10 @@ public record Unfunded() implements ChannelState {
         Violation.check(accept.minimumDepth() <= ChannelPolicy.MAX_MINIMUM_DEPTH, "minimum_depth "
                 + accept.minimumDepth() + " is more than " + ChannelPolicy.MAX_MINIMUM_DEPTH);
         int depth = Math.max((int) accept.minimumDepth(), context.policy().minimumDepth());
-        OpeningTerms agreed = terms.accepted(remote, accept.firstPerCommitmentPoint(), depth, terms.local());
+        OpeningTerms agreed = terms.accepted(
+                new OpeningTerms.Remote(remote, accept.fundingPubkey(), accept.firstPerCommitmentPoint()), depth);
         Opening.checkFirstCommitment(agreed);
-        Bytes script = FundingScript.scriptPubkey(
-                agreed.local().basepoints().funding(), remote.basepoints().funding());
+        Bytes script = FundingScript.scriptPubkey(context.signer().fundingKey(), accept.fundingPubkey());
         return Decision.of(link.with(Optional.of(agreed)), agreed.coins().<Effect.Unbinding>map(coins ->
                 new Effect.FundChannel(script, agreed.fundingSat(), fundingFeeratePerKw(agreed, context), coins))
                 .orElseGet(() -> new Effect.Answer(
@@ -166,12 +169,13 @@ public record Unfunded() implements ChannelState {
         ChannelParams params = terms.params(prepared.funding(), context.nodeId(),
                 link.features().orElseThrow().anySegwit());
         Event.Opened opened = terms.opened(context.blockHeight());
-        Commitment theirs = CommitmentTransactions.remote(initial(params, opened, NONE), opened.remoteFirstPoint(), 0,
-                View.REMOTE);
+        FundingOutput funding = terms.funding(prepared.funding(), context.signer().fundingKey());
+        Commitment theirs = CommitmentTransactions.remote(first(params, funding, opened, NONE).commitments(),
+                opened.remoteFirstPoint(), 0, View.REMOTE);
         FundingCreated message = new FundingCreated(terms.temporaryChannelId(), prepared.funding().txid(),
-                prepared.funding().index(), context.signer().signFunding(theirs.sighash()), TlvStream.EMPTY);
+                prepared.funding().index(), context.signer().signRemoteCommitment(theirs).signature(), TlvStream.EMPTY);
         return Decision.recorded(link.with(Optional.empty()),
-                new Event.FundingCreatedSent(params, opened, prepared.transaction()),
+                new Event.FundingCreatedSent(params, funding, opened, prepared.transaction()),
                 new Effect.ChannelIdAssigned(terms.temporaryChannelId(), params.channelId()),
                 new Effect.SendBinding(message));
     }
@@ -185,7 +189,7 @@ public record Unfunded() implements ChannelState {
         SideParams none = Opening.ours(0, 0, features, context, accept.closeScript());
         OpeningTerms unchecked = new OpeningTerms(accept.ref(), accept.remoteNodeId(), open.temporaryChannelId(), false,
                 (open.channelFlags() & 1) != 0, CommitmentFormat.ANCHORS, open.fundingSat(), open.pushMsat(),
-                open.feeratePerKw(), none, Optional.empty(), Optional.empty(), context.policy().minimumDepth(),
+                open.feeratePerKw(), none, Optional.empty(), context.policy().minimumDepth(),
                 accept.closeScript(), OptionalInt.empty(), Optional.empty(), false, false);
         try {
             return acceptChecked(unchecked, accept, link, context);
@@ -214,7 +218,7 @@ public record Unfunded() implements ChannelState {
                 "channel_reserve_satoshis is below our dust_limit_satoshis " + local.dustLimitSat());
         OpeningTerms terms = new OpeningTerms(accept.ref(), accept.remoteNodeId(), open.temporaryChannelId(), false,
                 unchecked.announce(), format, open.fundingSat(), open.pushMsat(), open.feeratePerKw(), local,
-                Optional.of(remote), Optional.of(open.firstPerCommitmentPoint()),
+                Optional.of(new OpeningTerms.Remote(remote, open.fundingPubkey(), open.firstPerCommitmentPoint())),
                 accept.terms().minimumDepth(context.policy()), accept.closeScript(), OptionalInt.empty(),
                 Optional.empty(), aliasOnly, zeroConf);
         Opening.checkFirstCommitment(terms);
@@ -224,21 +228,23 @@ public record Unfunded() implements ChannelState {
     private Decision fundingCreated(FundingCreated created, Link link, Context context) {
         OpeningTerms terms = link.negotiation().filter(n -> !n.funder())
                 .orElseThrow(() -> Violation.warn("funding_created without accept_channel"));
-        OutPoint funding = new OutPoint(created.fundingTxid(), created.fundingOutputIndex());
-        ChannelParams params = terms.params(funding, context.nodeId(), link.features().orElseThrow().anySegwit());
+        OutPoint outPoint = new OutPoint(created.fundingTxid(), created.fundingOutputIndex());
+        FundingOutput funding = terms.funding(outPoint, context.signer().fundingKey());
+        ChannelParams params = terms.params(outPoint, context.nodeId(), link.features().orElseThrow().anySegwit());
         Event.Opened opened = terms.opened(context.blockHeight());
-        Commitments first = initial(params, opened, created.signature());
+        Funded funded = first(params, funding, opened, created.signature());
+        Commitments first = funded.commitments();
         Commitment ours = CommitmentTransactions.local(first, context.signer(), 0, View.LOCAL);
-        Violation.check(Secp256k1.verify(ours.sighash(), created.signature(),
-                params.remote().basepoints().funding()), "invalid signature of the first commitment");
+        Violation.check(Secp256k1.verify(ours.sighash(), created.signature(), funding.remoteKey()),
+                "invalid signature of the first commitment");
         Commitment theirs = CommitmentTransactions.remote(first, opened.remoteFirstPoint(), 0, View.REMOTE);
         FundingSigned message = new FundingSigned(params.channelId(),
-                context.signer().signFunding(theirs.sighash()), TlvStream.EMPTY);
+                context.signer().signRemoteCommitment(theirs).signature(), TlvStream.EMPTY);
         Decision signed = Decision.recorded(link.with(Optional.empty()),
-                new Event.FundingSignedSent(params, opened, created.signature()),
+                new Event.FundingSignedSent(params, funding, opened, created.signature()),
                 new Effect.ChannelIdAssigned(terms.temporaryChannelId(), params.channelId()),
                 new Effect.SendBinding(message),
-                Live.watch(funded(first, opened, Optional.empty())));
+                Live.watch(funded));
         return params.zeroConf() ? signed.and(Decision.of(signed.link(),
                 new Effect.Send(Reestablish.channelReady(params, link, context.signer())))) : signed;
     }
@@ -246,7 +252,8 @@ public record Unfunded() implements ChannelState {
     // --- from a backup ---
 
     private static Decision restore(Command.Restore backup, Link link) {
-        Event.Restored event = new Event.Restored(backup.params(), backup.place(), backup.openedAtHeight());
+        Event.Restored event = new Event.Restored(backup.params(), backup.funding(), backup.place(),
+                backup.openedAtHeight());
         // A peer that is connected already has been told nothing of it.
         Link silent = link.features().map(features -> link.connected(Link.Phase.DOWN, features)).orElse(link);
         return Decision.recorded(silent, event, Live.watch(restored(event).funded()));
@@ -257,10 +264,10 @@ public record Unfunded() implements ChannelState {
      * peer's must stand, there are some: none of them is ever used.
      */
     private static DataLost restored(Event.Restored event) {
-        ChannelParams params = event.params();
-        Event.Opened nothing = new Event.Opened(0, params.capacitySat() * 1000, 0,
-                params.remote().basepoints().funding(), event.openedAtHeight());
-        Funded funded = funded(initial(params, nothing, NONE), nothing, Optional.empty());
+        FundingOutput funding = event.funding();
+        Event.Opened nothing = new Event.Opened(0, funding.capacitySat() * 1000, 0, funding.remoteKey(),
+                event.openedAtHeight());
+        Funded funded = first(event.params(), funding, nothing, NONE);
         return new DataLost(event.place().map(funded::confirmed).orElse(funded), ONLY_A_BACKUP);
     }
 
@@ -269,24 +276,25 @@ public record Unfunded() implements ChannelState {
     @Override
     public ChannelState apply(Event event) {
         return switch (event) {
-            case Event.FundingCreatedSent sent -> new AwaitingSignature(funded(
-                    initial(sent.params(), sent.opened(), NONE), sent.opened(),
-                    Optional.of(sent.fundingTx()).filter(tx -> !tx.isEmpty())));
-            case Event.FundingSignedSent sent -> new AwaitingReady(funded(
-                    initial(sent.params(), sent.opened(), sent.signature()), sent.opened(), Optional.empty()));
+            case Event.FundingCreatedSent sent -> new AwaitingSignature(first(sent.params(),
+                    new Funding(sent.funding(), Optional.of(sent.fundingTx()).filter(tx -> !tx.isEmpty()),
+                            Optional.empty(), NONE, List.of(), Optional.empty()), sent.opened()));
+            case Event.FundingSignedSent sent ->
+                    new AwaitingReady(first(sent.params(), sent.funding(), sent.opened(), sent.signature()));
             case Event.Restored backup -> restored(backup);
             default -> throw new IllegalStateException("cannot happen to an unfunded channel: " + event);
         };
     }
 
-    private static Commitments initial(ChannelParams params, Event.Opened opened, Signature signature) {
-        return Commitments.initial(params, opened.localMsat(), opened.remoteMsat(), opened.feeratePerKw(),
-                opened.remoteFirstPoint(), signature);
+    /** At commitment 0. @param signature the peer's, of ours */
+    static Funded first(ChannelParams params, FundingOutput funding, Event.Opened opened, Signature signature) {
+        return first(params, new Funding(funding, signature, List.of()), opened);
     }
 
-    private static Funded funded(Commitments first, Event.Opened opened, Optional<Bytes> tx) {
-        return new Funded(first, Debts.NONE, tx, Optional.empty(), false, Optional.empty(), Optional.empty(),
-                Optional.empty(), Optional.empty(), opened.height(), OptionalInt.empty(), OptionalInt.empty(),
-                Optional.empty());
+    private static Funded first(ChannelParams params, Funding funding, Event.Opened opened) {
+        Commitments commitments = Commitments.initial(params, funding, opened.localMsat(), opened.remoteMsat(),
+                opened.feeratePerKw(), opened.remoteFirstPoint());
+        return new Funded(commitments, Debts.NONE, false, Optional.empty(), Optional.empty(), Optional.empty(),
+                opened.height(), OptionalInt.empty(), OptionalInt.empty(), Optional.empty());
     }
 }

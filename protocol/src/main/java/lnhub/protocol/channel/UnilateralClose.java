@@ -8,12 +8,13 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.channel.commitment.Signer;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.claims.ChainTransaction;
@@ -337,7 +338,7 @@ final class UnilateralClose {
      * one than we know has our signature whether or not a block takes it: ours must not take its place.
      */
     static Decision fundingSpentUnconfirmed(Live state, Link link, Bytes spend, Context context) {
-        if (state.funded().awaitsFunding() && !spendsOurs(state.funded().params(), ChainTransaction.parse(spend))) {
+        if (state.funded().awaitsFunding() && !spendsOurs(state.funded().funding(), ChainTransaction.parse(spend))) {
             return Decision.none(link);
         }
         Link seeing = link.seeing(new VolatileChainState.Seen(spend, context.blockHeight()));
@@ -356,7 +357,7 @@ final class UnilateralClose {
 
     /** What it is, where that may tell of lost records. */
     private static Optional<FundingSpend> news(Live state, Bytes transaction, Context context) {
-        return !state.isLost() && spendsOurs(state.funded().params(), ChainTransaction.parse(transaction))
+        return !state.isLost() && spendsOurs(state.funded().funding(), ChainTransaction.parse(transaction))
                 ? Optional.of(kind(state, context.signer(), transaction)) : Optional.empty();
     }
 
@@ -366,7 +367,7 @@ final class UnilateralClose {
         if (state instanceof OnChain known && known.isInChain(transaction.txid(), spent.blockHash())) {
             return Decision.none(link);
         }
-        if (state.funded().awaitsFunding() && !spendsOurs(state.funded().params(), transaction)) {
+        if (state.funded().awaitsFunding() && !spendsOurs(state.funded().funding(), transaction)) {
             return Decision.recorded(link, new Event.FundingAbandoned("its funding output is not the one agreed on"));
         }
         FundingSpend kind = kind(state, context.signer(), spent.transaction());
@@ -381,20 +382,20 @@ final class UnilateralClose {
         return begin(state, link, draft, context);
     }
 
-    static boolean spendsOurs(ChannelParams params, ChainTransaction transaction) {
-        return FundingWitness.hasOurSignature(transaction, params.local().basepoints().funding(),
-                params.remote().basepoints().funding(), params.capacitySat());
+    static boolean spendsOurs(Funding funding, ChainTransaction transaction) {
+        return FundingWitness.hasOurSignature(transaction, funding.localKey(), funding.remoteKey(),
+                funding.capacitySat());
     }
 
     /** What a transaction is that spends the funding output. */
-    static FundingSpend kind(Live state, Signer signer, Bytes transaction) {
+    static FundingSpend kind(Live state, ChannelSigner signer, Bytes transaction) {
         KnownCommitments known =
                 state.isWithoutCommitments() ? KnownCommitments.NONE : known(state.funded(), signer);
-        return Recognition.of(ChainClaims.channel(state.funded().params()), known, signer::commitmentPoint,
+        return Recognition.of(ChainClaims.channel(state.funded().commitments()), known, signer::commitmentPoint,
                 ChainTransaction.parse(transaction));
     }
 
-    private static KnownCommitments known(Funded funded, Signer signer) {
+    private static KnownCommitments known(Funded funded, ChannelSigner signer) {
         Commitments commitments = funded.commitments();
         Commitments.Remote remote = commitments.remote();
         Set<Bytes> scripts = new HashSet<>();
@@ -402,8 +403,8 @@ final class UnilateralClose {
         funded.remoteShutdown().ifPresent(scripts::add);
         Optional<Bytes32> next = remote.awaitingRevocation() ? Optional.of(CommitmentTransactions.remote(commitments,
                 remote.nextPoint(), remote.number() + 1, View.REMOTE_SIGNED).txid()) : Optional.empty();
-        return new KnownCommitments(commitments.local().number(),
-                CommitmentTransactions.local(commitments, signer, commitments.local().number(), View.LOCAL).txid(),
+        return new KnownCommitments(commitments.localNumber(),
+                CommitmentTransactions.local(commitments, signer, commitments.localNumber(), View.LOCAL).txid(),
                 CommitmentTransactions.remote(commitments, remote.point(), remote.number(), View.REMOTE).txid(),
                 next, commitments.secrets(), scripts);
     }

@@ -57,23 +57,24 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
     }
 
     private static Optional<WaitingCommitment> ours(Commitments commitments, Bytes transaction, ClaimContext context) {
-        return ifItIs(CommitmentTransactions.local(commitments, context.signer(), commitments.local().number(),
-                View.LOCAL), transaction, commitments.params(), true);
+        return ifItIs(CommitmentTransactions.local(commitments, context.signer(), commitments.localNumber(),
+                View.LOCAL), transaction, commitments, true);
     }
 
     /** Either of those that the peer may publish. */
     private static Optional<WaitingCommitment> peers(Commitments commitments, Bytes transaction) {
         Commitments.Remote remote = commitments.remote();
         return ifItIs(CommitmentTransactions.remote(commitments, remote.point(), remote.number(), View.REMOTE),
-                transaction, commitments.params(), false).or(() -> !remote.awaitingRevocation() ? Optional.empty()
+                transaction, commitments, false).or(() -> !remote.awaitingRevocation() ? Optional.empty()
                         : ifItIs(CommitmentTransactions.remote(commitments, remote.nextPoint(), remote.number() + 1,
-                                View.REMOTE_SIGNED), transaction, commitments.params(), false));
+                                View.REMOTE_SIGNED), transaction, commitments, false));
     }
 
-    private static Optional<WaitingCommitment> ifItIs(Commitment commitment, Bytes transaction, ChannelParams params,
+    private static Optional<WaitingCommitment> ifItIs(Commitment commitment, Bytes transaction, Commitments commitments,
             boolean ours) {
+        ChannelParams params = commitments.params();
         ChainTransaction parsed = ChainTransaction.parse(transaction);
-        FundedChannel channel = ChainClaims.channel(params);
+        FundedChannel channel = ChainClaims.channel(commitments);
         Optional<Claim> anchor = !parsed.txid().equals(commitment.txid()) ? Optional.empty()
                 : params.format().allowsCpfp() || ours ? AnchorClaim.of(channel, commitment, ours)
                 : AnchorClaim.substitute(channel, parsed, Optional.empty());
@@ -87,7 +88,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
             return Optional.empty();
         }
         ChannelParams params = state.funded().params();
-        FundedChannel channel = ChainClaims.channel(params);
+        FundedChannel channel = ChainClaims.channel(state.funded().commitments());
         ChainTransaction parsed = ChainTransaction.parse(transaction);
         long outputsSat = parsed.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
         int htlcs = parsed.outputs().size() - BALANCES - switch (params.format().anchorOutputs()) {
@@ -98,7 +99,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
         long takenSat = parsed.outputs().stream().mapToLong(output -> Math.max(0, output.amountSat() - eachSat)).sum();
         return AnchorClaim.of(channel, parsed).or(() -> AnchorClaim.substitute(channel, parsed, Optional.of(kind)))
                 .map(anchor -> new WaitingCommitment(anchor, transaction, params.format().commitmentWeight(htlcs),
-                        params.capacitySat() - outputsSat, false,
+                        state.funded().funding().capacitySat() - outputsSat, false,
                         Math.max(0, takenSat - state.funded().commitments().localMsat() / 1000)));
     }
 

@@ -32,7 +32,7 @@ public final class AnchorClaim {
 
     /** The same of a commitment that only the chain shows. */
     public static Optional<Claim> of(FundedChannel channel, ChainTransaction commitment) {
-        Bytes script = Op.p2wsh(CommitmentScripts.anchor(channel.ours().funding()));
+        Bytes script = Op.p2wsh(CommitmentScripts.anchor(channel.local().holderFundingKey()));
         int index = commitment.outputs().stream().map(TransactionOutput::scriptPubkey).toList().indexOf(script);
         return index < 0 ? Optional.empty() : Optional.of(of(channel, commitment.outPoint(index)));
     }
@@ -51,7 +51,7 @@ public final class AnchorClaim {
     }
 
     private static Claim of(FundedChannel channel, OutPoint anchor) {
-        Bytes script = CommitmentScripts.anchor(channel.ours().funding());
+        Bytes script = CommitmentScripts.anchor(channel.local().holderFundingKey());
         return new Claim(Claim.Kind.ANCHOR, anchor, Trimming.ANCHOR_SAT, script, Claim.REPLACEABLE, 0, 0,
                 Claim.NO_DEADLINE, new SigningKey.Funding(), InputWitness.of(script), Optional.empty());
     }

@@ -1,11 +1,14 @@
 package lnhub.protocol.claims;
 
 import lnhub.protocol.crypto.Signature;
-import lnhub.protocol.units.Bytes32;
 
-/** The private side of claims: data in, signature out. */
+/** Signs the transactions that take a closed channel's outputs. */
 @FunctionalInterface
 public interface ClaimSigner {
-    /** A low-s signature of a BIP 143 hash. */
-    Signature sign(Bytes32 sighash, SigningKey key);
+    /**
+     * A low-s SIGHASH_ALL signature of one input, with the key that its claim names.
+     *
+     * @param input an index into {@link ClaimTransaction#claims}
+     */
+    Signature signClaim(ClaimTransaction transaction, int input);
 }

@@ -172,7 +172,7 @@ public final class ClaimTransaction implements ClaimResult {
         List<List<Bytes>> witnesses = new ArrayList<>();
         for (int index = 0; index < request.claims().size(); index++) {
             Claim claim = request.claims().get(index);
-            Signature signature = signer.sign(sighash(index), claim.key());
+            Signature signature = signer.signClaim(this, index);
             witnesses.add(claim.witness()
                     .stack(Bytes.wrap(DerSignature.encode(signature, UnsignedTransaction.SIGHASH_ALL))));
         }

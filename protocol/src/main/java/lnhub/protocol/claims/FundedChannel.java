@@ -23,8 +23,8 @@ public record FundedChannel(CommitmentParams local, CommitmentParams remote, Bas
     public FundedChannel {
         if (local.format() != remote.format() || !local.funding().equals(remote.funding())
                 || local.holderIsFunder() == remote.holderIsFunder()
-                || !local.holderFundingKey().equals(ours.funding())
-                || !remote.holderFundingKey().equals(theirs.funding())) {
+                || !local.holderFundingKey().equals(remote.otherFundingKey())
+                || !remote.holderFundingKey().equals(local.otherFundingKey())) {
             throw new IllegalArgumentException("the two commitments are not of one channel");
         }
     }

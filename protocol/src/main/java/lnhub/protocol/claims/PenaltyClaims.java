@@ -105,8 +105,8 @@ public final class PenaltyClaims {
     private Set<Bytes> explained() {
         Set<Bytes> explained = new HashSet<>(Set.of(channel.toRemote(channel.ours().payment())));
         if (channel.format().anchorOutputs() == CommitmentFormat.AnchorOutputs.ONE_PER_SIDE) {
-            explained.add(Op.p2wsh(CommitmentScripts.anchor(channel.ours().funding())));
-            explained.add(Op.p2wsh(CommitmentScripts.anchor(channel.theirs().funding())));
+            explained.add(Op.p2wsh(CommitmentScripts.anchor(channel.local().holderFundingKey())));
+            explained.add(Op.p2wsh(CommitmentScripts.anchor(channel.local().otherFundingKey())));
         }
         return explained;
     }

@@ -2,11 +2,6 @@ package lnhub.protocol.transactions;
 
 import lnhub.protocol.crypto.PublicKey;
 
-/** The points one side announces for a channel in open_channel or accept_channel (BOLT 2). */
-public record Basepoints(
-        PublicKey funding,
-        PublicKey revocation,
-        PublicKey payment,
-        PublicKey delayedPayment,
-        PublicKey htlc) {
+/** The points from which one side's keys in every commitment derive (BOLT 3, "Key Derivation"). */
+public record Basepoints(PublicKey revocation, PublicKey payment, PublicKey delayedPayment, PublicKey htlc) {
 }

@@ -3,6 +3,7 @@ package lnhub.protocol.transactions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -13,14 +14,16 @@ import lnhub.protocol.units.Bytes32;
  */
 public final class Commitment {
     private final CommitmentParams params;
+    private final PublicKey perCommitmentPoint;
     private final UnsignedTransaction transaction;
     private final Bytes32 txid;
     private final List<CommitmentOutput> outputs;
     private final List<HtlcTransaction> htlcTransactions;
 
-    private Commitment(CommitmentParams params, UnsignedTransaction transaction, List<CommitmentOutput> outputs,
-            HtlcTransaction.Common common) {
+    private Commitment(CommitmentParams params, PublicKey perCommitmentPoint, UnsignedTransaction transaction,
+            List<CommitmentOutput> outputs, HtlcTransaction.Common common) {
         this.params = params;
+        this.perCommitmentPoint = perCommitmentPoint;
         this.transaction = transaction;
         this.outputs = List.copyOf(outputs);
         this.txid = transaction.txid();
@@ -52,7 +55,7 @@ public final class Commitment {
                 outputs.stream().map(CommitmentOutput::output).toList(), CommitmentNumber.lockTime(obscured));
         HtlcTransaction.Common common = new HtlcTransaction.Common(
                 params.format(), spec.feeratePerKw(), Op.p2wsh(scripts.toHolder()));
-        return new Commitment(params, transaction, outputs, common);
+        return new Commitment(params, keys.perCommitmentPoint(), transaction, outputs, common);
     }
 
     private static void check(CommitmentParams params, long commitmentNumber, CommitmentSpec spec) {
@@ -79,6 +82,11 @@ public final class Commitment {
     /** In internal byte order. */
     public Bytes32 txid() {
         return txid;
+    }
+
+    /** The holder's, from which the keys of its outputs derive. */
+    public PublicKey perCommitmentPoint() {
+        return perCommitmentPoint;
     }
 
     /** What both sides sign of the funding input (SIGHASH_ALL). */

@@ -124,7 +124,7 @@ class ChildOfACheapCloseTest {
         End hub = closedAt(10 * PER_VBYTE);
         hub.node.feeratePerKw = 50 * PER_VBYTE;
 
-        hub.tell(new Command.OutputSpentUnconfirmed(((Closing) hub.state()).funded().params().funding(), dearer));
+        hub.tell(new Command.OutputSpentUnconfirmed(((Closing) hub.state()).funded().funding().outPoint(), dearer));
 
         assertThat(childAfterAnHour(hub)).isEmpty();
         assertThat(((Closing) hub.state()).transaction()).isEqualTo(dearer);

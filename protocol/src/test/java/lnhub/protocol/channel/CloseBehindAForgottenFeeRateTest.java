@@ -40,7 +40,7 @@ class CloseBehindAForgottenFeeRateTest {
         now.node.feeratePerKw = 12_000;
         End old = new End(now.node, older, pair.bob.node);
         assertThat(old.state()).isInstanceOf(Normal.class);
-        assertThat(old.commitments().local().number()).isLessThan(now.commitments().local().number());
+        assertThat(old.commitments().localNumber()).isLessThan(now.commitments().localNumber());
         chained.alice = new ChainEnd(old, ledger, chained.book);
         chained.alice.earn(5);
         chained.alice.restart();

@@ -25,8 +25,9 @@ class CloseOfAnotherOutputTest {
         ChannelParams params = pair.bob.commitments().params();
         Bytes his = pair.alice.node.closeScript(pair.alice.ref);
         pair.bob.receive(new Shutdown(params.channelId(), his, TlvStream.EMPTY));
-        return ClosingTransaction.build(params.funding(), 50_000, params.local().basepoints().funding(),
-                params.remote().basepoints().funding(), false, params.closeScript(), his, 0, 50_000, 200, 354)
+        return ClosingTransaction.build(pair.bob.commitments().funding().outPoint(), 50_000,
+                pair.bob.commitments().funding().localKey(),
+                pair.bob.commitments().funding().remoteKey(), false, params.closeScript(), his, 0, 50_000, 200, 354)
                 .unsignedTransaction();
     }
 

@@ -37,12 +37,12 @@ class ClosingFeesTest {
         ClosingSigned any = Records.with(proposal(), "feeSat", feeSat);
         Commitments commitments = end.commitments();
         ChannelParams params = commitments.params();
-        Signature signature = end.node.signer(end.ref).signFunding(
-                ClosingTransaction.build(params.funding(), params.capacitySat(),
-                        params.local().basepoints().funding(), params.remote().basepoints().funding(),
+        Signature signature = end.node.signer(end.ref).signClosing(
+                ClosingTransaction.build(commitments.funding().outPoint(), commitments.funding().capacitySat(),
+                        commitments.funding().localKey(), commitments.funding().remoteKey(),
                         params.funder(), end.node.closeScript(end.ref),
                         pair.peerOf(end).node.closeScript(pair.peerOf(end).ref), commitments.localMsat() / 1000,
-                        commitments.remoteMsat() / 1000, feeSat, params.local().dustLimitSat()).sighash());
+                        commitments.remoteMsat() / 1000, feeSat, params.local().dustLimitSat()));
         return Records.with(Records.with(any, "signature", signature), "tlvs", tlvs);
     }
 
@@ -129,12 +129,12 @@ class ClosingFeesTest {
         ClosingSigned any = pair.alice.sent(ClosingSigned.class).getLast();
         Commitments commitments = pair.bob.commitments();
         ChannelParams params = commitments.params();
-        Signature signature = pair.bob.node.signer(pair.bob.ref).signFunding(
-                ClosingTransaction.build(params.funding(), params.capacitySat(),
-                        params.local().basepoints().funding(), params.remote().basepoints().funding(), false,
+        Signature signature = pair.bob.node.signer(pair.bob.ref).signClosing(
+                ClosingTransaction.build(commitments.funding().outPoint(), commitments.funding().capacitySat(),
+                        commitments.funding().localKey(), commitments.funding().remoteKey(), false,
                         pair.bob.node.closeScript(pair.bob.ref), pair.alice.node.closeScript(pair.alice.ref),
                         commitments.localMsat() / 1000, commitments.remoteMsat() / 1000, feeSat,
-                        params.local().dustLimitSat()).sighash());
+                        params.local().dustLimitSat()));
         return Records.with(Records.with(Records.with(any, "signature", signature), "feeSat", feeSat), "tlvs",
                 TlvStream.EMPTY);
     }
@@ -166,12 +166,13 @@ class ClosingFeesTest {
         }
         ClosingSigned proposal = poor.alice.sent(ClosingSigned.class).getFirst();
         ChannelParams params = poor.bob.commitments().params();
-        ClosingTransaction expected = ClosingTransaction.build(params.funding(), params.capacitySat(),
-                params.local().basepoints().funding(), params.remote().basepoints().funding(), false,
+        ClosingTransaction expected = ClosingTransaction.build(poor.bob.commitments().funding().outPoint(),
+                poor.bob.commitments().funding().capacitySat(),
+                poor.bob.commitments().funding().localKey(), poor.bob.commitments().funding().remoteKey(), false,
                 bob.closeScript(poor.bob.ref), poor.alice.node.closeScript(poor.alice.ref), fundeeSat,
                 Pair.CAPACITY_SAT - fundeeSat, proposal.feeSat(), params.local().dustLimitSat());
         assertThat(Secp256k1.verify(expected.sighash(), proposal.signature(),
-                params.remote().basepoints().funding())).isTrue();
+                poor.bob.commitments().funding().remoteKey())).isTrue();
     }
 
     // --- what a peer says late, or not at all ---
@@ -181,7 +182,7 @@ class ClosingFeesTest {
     void aCloseThatThePeerHasPublishedIsAgreedOn() {
         pair.bob.tell(new Command.FromPeer(proposal()));
         Bytes close = ((Closing) pair.bob.state()).transaction();
-        pair.alice.tell(new Command.OutputSpentUnconfirmed(pair.alice.commitments().params().funding(), close));
+        pair.alice.tell(new Command.OutputSpentUnconfirmed(pair.alice.commitments().funding().outPoint(), close));
         assertThat(pair.alice.state()).isEqualTo(new Closing(((Live) pair.alice.state()).funded(), close));
         pair.exchange();
         assertThat(pair.alice.effects(Effect.Answer.class)).filteredOn(answer ->
@@ -195,7 +196,7 @@ class ClosingFeesTest {
         proposal();
         Decision alone = pair.bob.tell(new Command.ForceClose("impatience"));
         Bytes commitment = ((Event.ForceCloseStarted) alone.events().getFirst()).transaction();
-        pair.alice.tell(new Command.OutputSpentUnconfirmed(pair.alice.commitments().params().funding(), commitment));
+        pair.alice.tell(new Command.OutputSpentUnconfirmed(pair.alice.commitments().funding().outPoint(), commitment));
         assertThat(pair.alice.state()).isInstanceOf(NegotiatingClose.class);
     }
 

@@ -242,7 +242,7 @@ class ClosingLimitTest {
         for (int block = 0; block < 6; block++) {
             alice.tell(new Command.NewBlock(++alice.node.height));
         }
-        return alice.commitments().params().capacitySat() - ChainTransaction.parse(
+        return alice.commitments().funding().capacitySat() - ChainTransaction.parse(
                 alice.last(Effect.PublishClaimAgain.class).map(child -> child.publication().transaction())
                         .orElse(((Closing) alice.state()).transaction())).outputs().getFirst().amountSat();
     }

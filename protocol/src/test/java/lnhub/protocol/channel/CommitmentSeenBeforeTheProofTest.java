@@ -69,7 +69,7 @@ class CommitmentSeenBeforeTheProofTest {
         long number = now.remote().number();
         chained.bob.tell(new Command.Connected(pair.features));
         chained.bob.tell(new Command.FromPeer(new ChannelReestablish(now.params().channelId(),
-                now.local().number() + 1, number, now.secrets().get(number - 1).orElseThrow(),
+                now.localNumber() + 1, number, now.secrets().get(number - 1).orElseThrow(),
                 now.remote().point(), TlvStream.EMPTY)));
         assertThat(chained.bob.end.state()).isInstanceOf(DataLost.class);
     }

@@ -156,11 +156,11 @@ class DroppedCloseOfALostChannelTest {
     }
 
     private void hearTheProof() {
-        long number = pair.bob.commitments().local().number();
+        long number = pair.bob.commitments().localNumber();
         Commitments hers = pair.alice.commitments();
         chained.bob.tell(new Command.Connected(pair.features));
         chained.bob.tell(new Command.FromPeer(new ChannelReestablish(hers.params().channelId(),
-                hers.local().number() + 1, number, hers.secrets().get(number - 1).orElseThrow(),
+                hers.localNumber() + 1, number, hers.secrets().get(number - 1).orElseThrow(),
                 hers.remote().point(), TlvStream.EMPTY)));
         assertThat(((Live) chained.bob.end.state()).isLost()).isTrue();
     }

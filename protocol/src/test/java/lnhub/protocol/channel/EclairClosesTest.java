@@ -132,7 +132,7 @@ class EclairClosesTest {
         hub.tell(new Command.PeerError("funding tx has been spent by txId="
                 + ChainTransaction.parse(close).txid().reversed()));
         assertThat(hub.journal.has(Event.ForceCloseStarted.class)).as("closed by force").isFalse();
-        hub.tell(new Command.OutputSpentUnconfirmed(hub.commitments().params().funding(), close));
+        hub.tell(new Command.OutputSpentUnconfirmed(hub.commitments().funding().outPoint(), close));
         assertThat(hub.state()).isInstanceOf(Closing.class);
     }
 

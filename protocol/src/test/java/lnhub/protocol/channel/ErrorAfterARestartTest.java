@@ -123,7 +123,7 @@ class ErrorAfterARestartTest {
         pair.alice.sign();
         pair.exchange();
         End behind = older(pair.bob, state ->
-                state instanceof NegotiatingClose && state.funded().commitments().local().number() == 0);
+                state instanceof NegotiatingClose && state.funded().commitments().localNumber() == 0);
         assertThat(pair.alice.commitments().secrets().get(0)).as("what revokes it").isPresent();
         behind.tell(new Command.Connected(TestNode.FEATURES));
         assertThat(behind.tell(new Command.PeerError("go")).effects()).noneMatch(Effect.PublishTx.class::isInstance);

@@ -38,7 +38,7 @@ class ErrorThatEndsANegotiationTest {
     void itsCommitmentInTheMempoolIsNotLeftThereForEver(boolean errorFirst) {
         Decision alone = pair.bob.tell(new Command.ForceClose("impatience"));
         Bytes commitment = ((Event.ForceCloseStarted) alone.events().getFirst()).transaction();
-        Command seen = new Command.OutputSpentUnconfirmed(hub.commitments().params().funding(), commitment);
+        Command seen = new Command.OutputSpentUnconfirmed(hub.commitments().funding().outPoint(), commitment);
         hub.tell(errorFirst ? GIVEN_UP : seen);
         hub.tell(errorFirst ? seen : GIVEN_UP);
 

@@ -58,7 +58,7 @@ final class Expect {
                 new Effect.PublishTx(((Event.ForceCloseStarted) first).transaction()));
         assertThat(end.state()).isInstanceOf(OnChain.class);
         assertThat(end.journal.replay()).isEqualTo(end.state());
-        TransactionCheck.spendsFunding(published.getFirst().transaction(), ((Live) end.state()).funded().params());
+        TransactionCheck.spendsFunding(published.getFirst().transaction(), ((Live) end.state()).funded().funding());
     }
 
     /** Nothing happens at all. */
@@ -74,7 +74,7 @@ final class Expect {
         for (End end : List.of(pair.alice, pair.bob)) {
             assertThat(end.state()).isInstanceOf(Closing.class);
             Bytes transaction = ((Closing) end.state()).transaction();
-            TransactionCheck.spendsFunding(transaction, end.commitments().params());
+            TransactionCheck.spendsFunding(transaction, end.commitments().funding());
         }
     }
 

@@ -230,7 +230,7 @@ class FeeStormTest {
             assertThat(end.state()).isInstanceOf(Closing.class);
             assertThat(end.journal.replay()).isEqualTo(end.state());
             ChainTransaction close = ChainTransaction.parse(((Closing) end.state()).transaction());
-            TransactionCheck.spendsFunding(((Closing) end.state()).transaction(), end.commitments().params());
+            TransactionCheck.spendsFunding(((Closing) end.state()).transaction(), end.commitments().funding());
             assertThat(close.outputs()).hasSize(2);
         }
     }

@@ -31,16 +31,16 @@ class ForcedAfterAForgottenCloseTest {
         Bytes close = ((Closing) pair.bob.state()).transaction();
         pair.disconnect();
         End old = new End(pair.bob.node, older, pair.alice.node);
-        assertThat(old.commitments().local().number()).isLessThan(pair.bob.commitments().local().number());
+        assertThat(old.commitments().localNumber()).isLessThan(pair.bob.commitments().localNumber());
         old.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
         assertThat(old.state()).isInstanceOf(Closing.class);
         return old;
     }
 
     private ChannelReestablish proof() {
-        long number = pair.bob.commitments().local().number();
+        long number = pair.bob.commitments().localNumber();
         Commitments his = pair.alice.commitments();
-        return new ChannelReestablish(his.params().channelId(), his.local().number() + 1, number,
+        return new ChannelReestablish(his.params().channelId(), his.localNumber() + 1, number,
                 his.secrets().get(number - 1).orElseThrow(), his.remote().point(), TlvStream.EMPTY);
     }
 

@@ -91,7 +91,7 @@ final class ForeignClose {
         } else {
             ClosingSigned message = proposals.remove();
             assertThat(Secp256k1.verify(closing(message.feeSat()).sighash(), message.signature(),
-                    other.commitments().params().remote().basepoints().funding())).isTrue();
+                    other.commitments().funding().remoteKey())).isTrue();
             react(peer.hears(message.feeSat(), ChannelTlvs.feeRange(message.tlvs()).orElseThrow()));
         }
         carry();
@@ -144,7 +144,7 @@ final class ForeignClose {
 
     private ClosingSigned signed(long feeSat, Optional<FeeRange> range) {
         return new ClosingSigned(other.commitments().params().channelId(), feeSat,
-                other.node.signer(other.ref).signFunding(closing(feeSat).sighash()),
+                other.node.signer(other.ref).signClosing(closing(feeSat)),
                 range.map(ChannelTlvs::ofFeeRange).orElse(TlvStream.EMPTY));
     }
 
@@ -152,8 +152,8 @@ final class ForeignClose {
     private ClosingTransaction closing(long feeSat) {
         Commitments commitments = other.commitments();
         ChannelParams params = commitments.params();
-        return ClosingTransaction.build(params.funding(), params.capacitySat(),
-                params.local().basepoints().funding(), params.remote().basepoints().funding(), params.funder(),
+        return ClosingTransaction.build(commitments.funding().outPoint(), commitments.funding().capacitySat(),
+                commitments.funding().localKey(), commitments.funding().remoteKey(), params.funder(),
                 other.node.closeScript(other.ref), hub.node.closeScript(hub.ref), commitments.localMsat() / 1000,
                 commitments.remoteMsat() / 1000, feeSat, params.local().dustLimitSat());
     }

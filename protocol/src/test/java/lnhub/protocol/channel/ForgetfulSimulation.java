@@ -41,7 +41,7 @@ final class ForgetfulSimulation extends ChainSimulation {
         if (node == forgetful) {
             written.add(entity.journal);
             if (entity.state instanceof Live live) {
-                latest.merge(entity.ref(), live.funded().commitments().local().number(), Math::max);
+                latest.merge(entity.ref(), live.funded().commitments().localNumber(), Math::max);
             }
         }
     }
@@ -94,7 +94,7 @@ final class ForgetfulSimulation extends ChainSimulation {
     @Override
     void outside(SimNode node, Entity entity, Effect effect) {
         if (node == forgetful && entity.state instanceof OnChain ended
-                && ended.funded().commitments().local().number() < latest.getOrDefault(entity.ref(), 0L)) {
+                && ended.funded().commitments().localNumber() < latest.getOrDefault(entity.ref(), 0L)) {
             Bytes revoked = CommitmentTransactions.signedLocal(ended.funded().commitments(),
                     node.keys.signer(entity.ref()));
             if (effect.equals(new Effect.PublishTx(revoked)) || effect.equals(new Effect.PublishAgain(revoked))) {

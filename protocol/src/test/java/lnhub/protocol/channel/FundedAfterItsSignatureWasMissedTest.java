@@ -18,7 +18,8 @@ class FundedAfterItsSignatureWasMissedTest {
     @Test
     void itsBackupBringsItBack() {
         Funded saved = ((Live) chained.alice.end.state()).funded();
-        Command.Restore backup = new Command.Restore(saved.params(), Optional.empty(), saved.openedAtHeight());
+        Command.Restore backup = new Command.Restore(saved.params(), saved.funding().output(), Optional.empty(),
+                saved.openedAtHeight());
         giveUpWithoutTheSignature();
         chained.bob.publish(List.of(saved.fundingTx().orElseThrow()));
         chained.mine(1);

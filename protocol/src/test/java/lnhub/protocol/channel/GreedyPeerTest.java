@@ -149,7 +149,7 @@ class GreedyPeerTest {
     private static void requireWorthPublishing(End end) {
         Commitments commitments = end.commitments();
         Commitment commitment = CommitmentTransactions.local(commitments, end.node.signer(end.ref),
-                commitments.local().number(), View.LOCAL);
+                commitments.localNumber(), View.LOCAL);
         int weight = commitments.params().format().commitmentWeight(commitment.htlcTransactions().size());
         assertThat(commitment.feeSat() * 1000 / weight).isGreaterThanOrEqualTo(end.node.mempoolMinimum);
     }
@@ -212,7 +212,7 @@ class GreedyPeerTest {
             pair.bob.sign();
         }
         assertThat(pair.bob.state()).isInstanceOf(Normal.class);
-        assertThat(pair.bob.commitments().local().number()).isEqualTo(100);
+        assertThat(pair.bob.commitments().localNumber()).isEqualTo(100);
         assertThat(Tally.of(pair.bob.commitments(), View.LOCAL, List.of()).feeratePerKw()).isEqualTo(1_100);
         assertThat(pair.bob.commitments().fees()).hasSizeLessThan(4);
     }

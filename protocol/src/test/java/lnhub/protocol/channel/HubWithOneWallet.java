@@ -98,7 +98,7 @@ final class HubWithOneWallet {
             tell(pair, new Command.PayDebts());
             OnChain state = state(pair);
             state.transaction().filter(ours -> state.facts().spend().isEmpty() && chain.ledger.isKnown(txid(ours)))
-                    .map(ours -> new Command.OutputSpentUnconfirmed(state.funded().params().funding(), ours))
+                    .map(ours -> new Command.OutputSpentUnconfirmed(state.funded().funding().outPoint(), ours))
                     .ifPresent(seen -> tell(pair, seen));
         }
     }

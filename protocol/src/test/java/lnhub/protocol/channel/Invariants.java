@@ -12,7 +12,7 @@ import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.claims.ChainTransaction;
@@ -92,7 +92,7 @@ final class Invariants {
                         failedOnlyWhenDead(journal.ref, settled.htlcId(), settled.settlement());
                 case Event.ClosingSignedSent closing -> closingFees(journal.ref).add(closing.feeSat());
                 case Event.ClosingAgreed agreed -> TransactionCheck.spendsFunding(agreed.transaction(),
-                        ((Live) journal.durable()).funded().params());
+                        ((Live) journal.durable()).funded().funding());
                 case Event.ForceCloseStarted forced -> check(onChain, "no force close", journal.ref, forced.reason());
                 case Event.OfferedResolved resolved -> resolved.outcomes().forEach((id, outcome) -> {
                     if (outcome.isFulfilled()) {
@@ -131,7 +131,7 @@ final class Invariants {
         }
         if (++appends % transactionsEvery == 0) {
             TransactionCheck.current(((Live) journal.durable()).funded().commitments(),
-                    journal.node.signer(journal.ref), preimages);
+                    journal.node.keys(journal.ref), preimages);
         }
     }
 
@@ -202,7 +202,7 @@ final class Invariants {
     private static void conservation(Journal journal, Commitments commitments) {
         for (View view : VIEWS) {
             long total = commitments.spec(view).totalMsat();
-            if (total != commitments.params().capacitySat() * 1000) {
+            if (total != commitments.funding().capacitySat() * 1000) {
                 fail("conservation", journal.ref + " has " + total + " msat in view " + view);
             }
         }
@@ -231,8 +231,8 @@ final class Invariants {
     }
 
     private static void revoked(Journal journal, RevokeAndAck revoke) {
-        Signer signer = journal.node.signer(journal.ref);
-        long current = ((Live) journal.durable()).funded().commitments().local().number();
+        ChannelSigner signer = journal.node.signer(journal.ref);
+        long current = ((Live) journal.durable()).funded().commitments().localNumber();
         for (long number = current - 1; number >= Math.max(0, current - REVEALED_BEFORE); number--) {
             if (signer.commitmentSecret(number).equals(revoke.perCommitmentSecret())) {
                 return;
@@ -261,11 +261,11 @@ final class Invariants {
         if (journal.durable() instanceof Live live && !(live instanceof Closing)) {
             Commitments commitments = live.funded().commitments();
             ChainTransaction published = ChainTransaction.parse(transaction);
-            boolean isCommitment = published.inputs().getFirst().outPoint().equals(commitments.params().funding())
+            boolean isCommitment = published.inputs().getFirst().outPoint().equals(commitments.funding().outPoint())
                     && CommitmentNumber.read(published.inputs().getFirst().sequence(), published.lockTime(),
-                    commitments.params().localCommitment().funderPaymentBasepoint(),
-                    commitments.params().localCommitment().fundeePaymentBasepoint()).isPresent();
-            Signer signer = journal.node.signer(journal.ref);
+                    commitments.localCommitment().funderPaymentBasepoint(),
+                    commitments.localCommitment().fundeePaymentBasepoint()).isPresent();
+            ChannelSigner signer = journal.node.signer(journal.ref);
             check(!isCommitment || isInForce(published.txid(), commitments, signer) || live.isLost()
                             && UnilateralClose.kind(live, signer, transaction) instanceof FundingSpend.PeersFuture,
                     "never publish a revoked commitment", journal.ref, "commitment is not the current one");
@@ -273,9 +273,9 @@ final class Invariants {
     }
 
     /** Ours, or one of the peer's. */
-    private static boolean isInForce(Bytes32 txid, Commitments commitments, Signer signer) {
+    private static boolean isInForce(Bytes32 txid, Commitments commitments, ChannelSigner signer) {
         Commitments.Remote remote = commitments.remote();
-        return txid.equals(CommitmentTransactions.local(commitments, signer, commitments.local().number(), View.LOCAL)
+        return txid.equals(CommitmentTransactions.local(commitments, signer, commitments.localNumber(), View.LOCAL)
                 .txid())
                 || txid.equals(CommitmentTransactions.remote(commitments, remote.point(), remote.number(), View.REMOTE)
                 .txid())

@@ -54,6 +54,7 @@ final class LdkRules {
     }
 
     private final ChannelParams params;
+    private final long capacitySat;
     private final Map<Long, Htlc> received = new LinkedHashMap<>();
     private final Map<Long, Htlc> offered = new LinkedHashMap<>();
     /** Without what the HTLCs will bring, with what they will cost. */
@@ -71,6 +72,7 @@ final class LdkRules {
     /** @param ldk its end of the channel, without HTLCs */
     LdkRules(End ldk) {
         this.params = ldk.commitments().params();
+        this.capacitySat = ldk.commitments().funding().capacitySat();
         this.ownMsat = ldk.commitments().localMsat();
         this.feeratePerKw = ldk.commitments().feeratePerKw();
     }
@@ -121,7 +123,7 @@ final class LdkRules {
         check(inFlightMsat <= params.local().maxHtlcValueInFlightMsat(), "more in HTLCs than it accepts");
         // What the hub has claimed counts once that is signed, not before.
         long claimedMsat = sum(offered.values(), htlc -> htlc.removalSigned && htlc.paid);
-        long leftMsat = params.capacitySat() * 1000 - ownMsat + claimedMsat - inFlightMsat;
+        long leftMsat = capacitySat * 1000 - ownMsat + claimedMsat - inFlightMsat;
         long feesMsat = params.funder() ? 0 : feesMsat(add, params.remote().dustLimitSat());
         check(leftMsat - feesMsat >= params.local().channelReserveSat() * 1000, "HTLC " + add.id() + " leaves the hub "
                 + leftMsat + " msat, of which " + feesMsat + " are for fees");

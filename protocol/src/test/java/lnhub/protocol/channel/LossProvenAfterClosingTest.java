@@ -42,7 +42,7 @@ class LossProvenAfterClosingTest {
 
     private ChannelReestablish saying(long revoked, Bytes32 secret) {
         End peer = chained.pair.bob;
-        return new ChannelReestablish(peer.commitments().params().channelId(), peer.commitments().local().number() + 1,
+        return new ChannelReestablish(peer.commitments().params().channelId(), peer.commitments().localNumber() + 1,
                 revoked, secret, peer.commitments().remote().point(), TlvStream.EMPTY);
     }
 

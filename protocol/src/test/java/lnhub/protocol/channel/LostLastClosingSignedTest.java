@@ -72,7 +72,7 @@ class LostLastClosingSignedTest {
 
     private void expectTheAgreedClose() {
         assertThat(pair.alice.journal.has(Event.ForceCloseStarted.class)).as("closed by force").isFalse();
-        pair.alice.tell(new Command.OutputSpentUnconfirmed(pair.alice.commitments().params().funding(),
+        pair.alice.tell(new Command.OutputSpentUnconfirmed(pair.alice.commitments().funding().outPoint(),
                 ((Closing) pair.bob.state()).transaction()));
         assertThat(pair.alice.state()).isInstanceOf(Closing.class);
     }

@@ -2,15 +2,17 @@ package lnhub.protocol.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Optional;
-import lnhub.protocol.channel.commitment.Signer;
-import lnhub.protocol.claims.SigningKey;
+import lnhub.protocol.channel.commitment.ChannelSigner;
+import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.Basepoints;
+import lnhub.protocol.transactions.ClosingTransaction;
+import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelAnnouncement;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,7 +37,8 @@ class MirroredKeysOfALostChannelTest {
         chained.pair.disconnect();
         End restored = new End(before.node, new Journal(before.ref, before.node), chained.pair.bob.node);
         chained.alice = new ChainEnd(restored, ledger, chained.book);
-        chained.alice.tell(new Command.Restore(before.commitments().params(), Optional.empty(), 1));
+        chained.alice.tell(new Command.Restore(before.commitments().params(), before.commitments().funding().output(),
+                Optional.empty(), 1));
 
         chained.bob.tell(new Command.ForceClose("the peer asks for it"));
         chained.bob.mute = true;
@@ -46,11 +49,11 @@ class MirroredKeysOfALostChannelTest {
     }
 
     /** He has none of her secrets, and repeats only what she has said before. */
-    private record Mirror(Signer own, Signer hers) implements Signer {
+    private record Mirror(ChannelSigner own, ChannelSigner hers) implements ChannelSigner {
         @Override
         public Basepoints basepoints() {
             Basepoints heard = hers.basepoints();
-            return new Basepoints(own.basepoints().funding(), heard.revocation(), heard.payment(),
+            return new Basepoints(heard.revocation(), heard.payment(),
                     heard.delayedPayment(), own.basepoints().htlc());
         }
 
@@ -65,18 +68,33 @@ class MirroredKeysOfALostChannelTest {
         }
 
         @Override
-        public Signature signFunding(Bytes32 sighash) {
-            return own.signFunding(sighash);
+        public PublicKey fundingKey() {
+            return own.fundingKey();
         }
 
         @Override
-        public Signature signClaim(Bytes32 sighash, SigningKey key) {
-            return own.signClaim(sighash, key);
+        public CommitmentSignatures signRemoteCommitment(Commitment commitment) {
+            return own.signRemoteCommitment(commitment);
         }
 
         @Override
-        public List<Signature> signHtlcs(List<Bytes32> sighashes, PublicKey remotePerCommitmentPoint) {
-            return own.signHtlcs(sighashes, remotePerCommitmentPoint);
+        public Signature signLocalCommitment(Commitment commitment) {
+            return own.signLocalCommitment(commitment);
+        }
+
+        @Override
+        public Signature signClosing(ClosingTransaction closing) {
+            return own.signClosing(closing);
+        }
+
+        @Override
+        public Signature signAnnouncement(ChannelAnnouncement announcement) {
+            return own.signAnnouncement(announcement);
+        }
+
+        @Override
+        public Signature signClaim(ClaimTransaction transaction, int input) {
+            return own.signClaim(transaction, input);
         }
     }
 }

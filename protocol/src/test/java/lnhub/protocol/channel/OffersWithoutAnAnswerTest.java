@@ -78,7 +78,8 @@ class OffersWithoutAnAnswerTest {
     /** As if so many HTLCs had come and gone meanwhile. */
     private long floor(long next, ChannelRef outgoing) {
         Commitments now = hub.commitments();
-        Commitments then = new Commitments(now.params(), now.local(), now.remote(), now.localMsat(), now.remoteMsat(),
+        Commitments then = new Commitments(now.params(), now.fundings(), now.localNumber(), now.remote(),
+                now.localMsat(), now.remoteMsat(),
                 now.feeratePerKw(), now.fees(), now.offered(), now.received(), now.nextOfferedId(), next,
                 now.secrets(), now.unacked(), now.commitmentSentLast(), now.sentMsat(), now.receivedMsat());
         return Admission.floor(((Live) hub.state()).funded().with(then), hub.entity.link, next, outgoing);

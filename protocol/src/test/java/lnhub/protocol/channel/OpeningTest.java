@@ -46,7 +46,7 @@ class OpeningTest {
             assertThat(end.commitments().params().format()).isEqualTo(format);
             assertThat(end.commitments().localMsat()).isEqualTo(HALF_MSAT);
             assertThat(end.commitments().params().channelId())
-                    .isEqualTo(ChannelParams.channelId(end.commitments().params().funding()));
+                    .isEqualTo(ChannelParams.channelId(end.commitments().funding().outPoint()));
             assertThat(end.effects(Effect.WatchFunding.class)).isNotEmpty();
             assertThat(end.last(Effect.Answer.class).orElseThrow().outcome())
                     .isEqualTo(new Effect.Outcome.Ready(pair.scid));

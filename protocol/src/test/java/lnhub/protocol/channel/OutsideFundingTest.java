@@ -60,8 +60,8 @@ class OutsideFundingTest {
             assertThat(wanted.amountSat()).isEqualTo(Pair.CAPACITY_SAT);
             agree();
             assertThat(wanted.script()).isEqualTo(FundingScript.scriptPubkey(
-                    alice.commitments().params().local().basepoints().funding(),
-                    alice.commitments().params().remote().basepoints().funding()));
+                    alice.commitments().funding().localKey(),
+                    alice.commitments().funding().remoteKey()));
         });
         assertNothingIsPaid();
     }
@@ -153,7 +153,7 @@ class OutsideFundingTest {
         alice.tell(new Command.FundingWithdrawn(Closed.GIVEN_UP));
         String said = alice.last(Effect.Alert.class).orElseThrow().toString();
         alice.crash();
-        alice.tell(new Command.Restore(first.params(), Optional.empty(), 1));
+        alice.tell(new Command.Restore(first.params(), first.funding().output(), Optional.empty(), 1));
         assertThat(alice.last(Effect.Alert.class).orElseThrow().toString()).contains("it is restored")
                 .endsWith(said.substring(said.lastIndexOf(" publish ")));
     }
@@ -192,7 +192,8 @@ class OutsideFundingTest {
     void whatIsFundedAfterItWasAbandonedComesBackWithItsBackup() {
         agree();
         pair.disconnect();
-        Command.Restore backup = new Command.Restore(alice.commitments().params(), Optional.empty(), alice.node.height);
+        Command.Restore backup = new Command.Restore(alice.commitments().params(),
+                alice.commitments().funding().output(), Optional.empty(), alice.node.height);
         alice.tell(new Command.CaughtUp(alice.node.height));
         alice.tell(new Command.FundingWithdrawn("the operator has given it up"));
         assertThat(alice.state()).isInstanceOf(Closed.class);
@@ -208,7 +209,8 @@ class OutsideFundingTest {
     @Test
     void whoAbandonsItIsLeftWhatClosesItWithoutThePeer() {
         agree();
-        Command.Restore backup = new Command.Restore(alice.commitments().params(), Optional.empty(), alice.node.height);
+        Command.Restore backup = new Command.Restore(alice.commitments().params(),
+                alice.commitments().funding().output(), Optional.empty(), alice.node.height);
         alice.tell(new Command.FundingWithdrawn("the operator has given it up"));
         String told = alice.last(Effect.Alert.class).orElseThrow().text();
         alice.tell(backup);

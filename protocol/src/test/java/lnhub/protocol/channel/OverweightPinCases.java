@@ -103,11 +103,11 @@ public final class OverweightPinCases {
 
     private FeeInput spendAnchor() {
         End end = chained.bob.end;
-        Claim anchor = AnchorClaim.of(ChainClaims.channel(end.commitments().params()), pinned.commitment(), true)
+        Claim anchor = AnchorClaim.of(ChainClaims.channel(end.commitments()), pinned.commitment(), true)
                 .orElseThrow();
         ClaimTransaction child = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(List.of(anchor),
                 List.of(coins.getFirst()), peer.coinScript(), 253, Long.MAX_VALUE, 0, ClaimRequest.Unconfirmed.NONE));
-        publish(TestChain.signCoins(child.signed(peer.signer(end.ref)::signClaim), peer.key, spent -> PEERS_COIN_SAT));
+        publish(TestChain.signCoins(child.signed(peer.signer(end.ref)), peer.key, spent -> PEERS_COIN_SAT));
         return new FeeInput(new OutPoint(child.txid(), child.outputs().size() - 1),
                 child.outputs().getLast().amountSat(), FeeInput.P2WPKH_WITNESS_SIZE);
     }

@@ -321,10 +321,10 @@ final class Pair {
     /** Whatever has become our current commitment must be one that bitcoin accepts. */
     private void check(End end) {
         long number = end.state() instanceof Live live && !(live instanceof AwaitingSignature)
-                ? live.funded().commitments().local().number() : -1;
+                ? live.funded().commitments().localNumber() : -1;
         if (checksTransactions && number > end.checkedNumber) {
             end.checkedNumber = number;
-            TransactionCheck.current(end.commitments(), end.node.signer(end.ref), this::preimage);
+            TransactionCheck.current(end.commitments(), end.node.keys(end.ref), this::preimage);
         }
     }
 }

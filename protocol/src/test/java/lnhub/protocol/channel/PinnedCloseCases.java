@@ -79,11 +79,11 @@ public final class PinnedCloseCases {
         rogue.keep(alice.ref, new Normal(((Closing) alice.state()).funded()));
         Rogue.Kept kept = rogue.kept().getLast();
         assertThat(ledger.publish(List.of(kept.transaction()))).isEmpty();
-        Claim anchor = AnchorClaim.of(ChainClaims.channel(alice.commitments().params()), kept.commitment(), true)
+        Claim anchor = AnchorClaim.of(ChainClaims.channel(alice.commitments()), kept.commitment(), true)
                 .orElseThrow();
         ClaimTransaction child = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(List.of(anchor),
                 List.of(coin), peer.coinScript(), 253, Long.MAX_VALUE, 0, ClaimRequest.Unconfirmed.NONE));
-        Bytes signed = TestChain.signCoins(child.signed(peer.signer(alice.ref)::signClaim), peer.key,
+        Bytes signed = TestChain.signCoins(child.signed(peer.signer(alice.ref)), peer.key,
                 spent -> coin.amountSat());
         assertThat(ledger.publish(List.of(signed))).isEmpty();
         spend(signed, 200, 0);

@@ -53,9 +53,9 @@ class PinnedCommitmentWithoutOurAnchorTest {
         pair.hold = true;
         pair.pay(pair.alice, 1, (ChainedPair.CAPACITY_SAT - LEFT_SAT) * 1000, EXPIRY);
         pair.exchange();
-        long withHtlc = pair.bob.commitments().local().number();
+        long withHtlc = pair.bob.commitments().localNumber();
         pair.bob.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
-        while (pair.bob.commitments().local().number() == withHtlc) {
+        while (pair.bob.commitments().localNumber() == withHtlc) {
             assertThat(pair.step()).isTrue();
         }
         pair.disconnect();

@@ -81,7 +81,7 @@ public final class PinningCases {
         part();
         rogue.keep(peer.end.ref, peer.end.state());
         Rogue.Kept pinned = revoked ? rogue.kept().getFirst() : rogue.kept().getLast();
-        Bytes child = withCoin(AnchorClaim.of(ChainClaims.channel(peer.end.commitments().params()),
+        Bytes child = withCoin(AnchorClaim.of(ChainClaims.channel(peer.end.commitments()),
                 pinned.commitment(), true).orElseThrow(), peersCoins(1).getFirst(), 700);
         publish(pinned.transaction());
         pin(child);
@@ -114,7 +114,7 @@ public final class PinningCases {
         Rogue rogue = new Rogue(peer.end.node, peer.end.ref);
         rogue.keep(peer.end.ref, peer.end.state());
         Rogue.Kept pinned = rogue.kept().getLast();
-        Bytes last = withCoin(AnchorClaim.of(ChainClaims.channel(peer.end.commitments().params()),
+        Bytes last = withCoin(AnchorClaim.of(ChainClaims.channel(peer.end.commitments()),
                 pinned.commitment(), true).orElseThrow(), peersCoins(1).getFirst(), 300);
         publish(pinned.transaction());
         while (ledger.publish(List.of(last)).isEmpty()) {
@@ -222,7 +222,7 @@ public final class PinningCases {
         Rogue.Kept revoked = revokedWithPaidHtlcs();
         FeeInput coin = peersCoins(1).getFirst();
         chained.mine(expiry - ledger.height());
-        List<Claim> timeouts = new OurCommitmentClaims(ChainClaims.channel(peer.end.commitments().params()),
+        List<Claim> timeouts = new OurCommitmentClaims(ChainClaims.channel(peer.end.commitments()),
                 peer.end.node.signer(peer.end.ref).commitmentPoint(revoked.number()))
                 .of(revoked.commitment(), revoked.htlcSignatures(), ledger.height() + 1, htlc -> Optional.empty())
                 .stream().filter(claim -> claim.secondStage().isPresent()).toList();
@@ -339,7 +339,7 @@ public final class PinningCases {
         TestNode node = peer.end.node;
         ClaimTransaction built = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(claims,
                 List.of(coin), node.coinScript(), 253, Long.MAX_VALUE, feeSat, ClaimRequest.Unconfirmed.NONE));
-        return TestChain.signCoins(built.signed(node.signer(peer.end.ref)::signClaim), node.key, spent ->
+        return TestChain.signCoins(built.signed(node.signer(peer.end.ref)), node.key, spent ->
                 coin.amountSat());
     }
 

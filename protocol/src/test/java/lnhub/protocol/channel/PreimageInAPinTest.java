@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import lnhub.protocol.channel.commitment.Htlc;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
@@ -109,7 +109,7 @@ class PreimageInAPinTest {
     /** @param shown in the witness of the coin that pays for it */
     private void pin(OutPoint output, long feeSat, Bytes32 shown) {
         End peer = chained.bob.end;
-        Signer signer = peer.node.signer(peer.ref);
+        ChannelSigner signer = peer.node.signer(peer.ref);
         List<Claim> claims = ChainClaims.of((OnChain) peer.state(), signer).orElseThrow().open().stream()
                 .filter(open -> open.outPoint().equals(output)).toList();
         Bytes script = Bytes.fromHex("0020" + Hashes.sha256(TAKES_ANYTHING.toArray()).toHex());
@@ -120,7 +120,7 @@ class PreimageInAPinTest {
                 Long.MAX_VALUE, feeSat, ClaimRequest.Unconfirmed.NONE));
         List<ByteVector> witness = List.of(new ByteVector(shown.toArray()), new ByteVector(TAKES_ANYTHING.toArray()));
         Bytes pin = Bytes.wrap(Transaction.write(
-                Interpreter.parse(built.signed(signer::signClaim)).updateWitness(1, new ScriptWitness(witness))));
+                Interpreter.parse(built.signed(signer)).updateWitness(1, new ScriptWitness(witness))));
         assertThat(ledger.publish(List.of(pin))).isEmpty();
         pins.add(ChainTransaction.parse(pin).txid());
         ledger.pin(pins);

@@ -107,7 +107,7 @@ final class Quiescence {
 
     private static Object txid(Entity entity, Commitments commitments) {
         return CommitmentTransactions.local(commitments, entity.journal.node.signer(entity.ref()),
-                commitments.local().number(), View.LOCAL).txid();
+                commitments.localNumber(), View.LOCAL).txid();
     }
 
     private static Object remoteTxid(Commitments commitments) {

@@ -36,7 +36,7 @@ class RestoredChannelTest {
         ChannelParams params = ((Live) before.state()).funded().params();
         End restored = new End(before.node, new Journal(before.ref, before.node), chained.pair.bob.node);
         chained.alice = new ChainEnd(restored, chained.ledger, chained.book);
-        chained.alice.tell(new Command.Restore(params, Optional.empty(), 1));
+        chained.alice.tell(new Command.Restore(params, before.commitments().funding().output(), Optional.empty(), 1));
         return restored;
     }
 
@@ -145,7 +145,7 @@ class RestoredChannelTest {
         Bytes dropped = ((OnChain) chained.alice.end.state()).transaction().orElseThrow();
         End alice = restore(chained);
         if (seen) {
-            chained.alice.tell(new Command.OutputSpentUnconfirmed(before.funded().params().funding(), dropped));
+            chained.alice.tell(new Command.OutputSpentUnconfirmed(before.funded().funding().outPoint(), dropped));
         }
         chained.mine(blocks);
         assertThat(alice.state()).isInstanceOf(DataLost.class);
@@ -165,7 +165,7 @@ class RestoredChannelTest {
         Bytes dropped = ((OnChain) chained.alice.end.state()).transaction().orElseThrow();
         End alice = restore(chained);
         if (seen) {
-            chained.alice.tell(new Command.OutputSpentUnconfirmed(before.funded().params().funding(), dropped));
+            chained.alice.tell(new Command.OutputSpentUnconfirmed(before.funded().funding().outPoint(), dropped));
         }
         alice.tell(new Command.Connected(TestNode.FEATURES));
         chained.mine(blocks);
@@ -198,7 +198,8 @@ class RestoredChannelTest {
         ChainedPair chained = open(format, 0);
         End alice = chained.alice.end;
         ChannelState before = alice.state();
-        Command.Restore again = new Command.Restore(((Live) before).funded().params(), Optional.empty(), 1);
+        Command.Restore again = new Command.Restore(((Live) before).funded().params(),
+                ((Live) before).funded().funding().output(), Optional.empty(), 1);
         alice.tell(again);
         assertThat(alice.state()).isEqualTo(before);
         End restored = restore(chained);

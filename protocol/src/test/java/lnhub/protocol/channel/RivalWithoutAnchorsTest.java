@@ -159,10 +159,10 @@ class RivalWithoutAnchorsTest {
     private Bytes childOf(Bytes hubs) {
         End alice = pair.alice;
         ClaimTransaction child = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(
-                PeerCommitmentClaims.toRemote(ChainClaims.channel(alice.commitments().params()),
+                PeerCommitmentClaims.toRemote(ChainClaims.channel(alice.commitments()),
                         ChainTransaction.parse(hubs), ledger.height()),
                 List.of(), ChainedPair.closeScript(chained.alice), 4 * BLOCKS_ASK, Long.MAX_VALUE, 0,
                 ClaimRequest.Unconfirmed.NONE));
-        return child.signed(alice.node.signer(alice.ref)::signClaim);
+        return child.signed(alice.node.signer(alice.ref));
     }
 }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.View;
@@ -43,7 +42,7 @@ final class Rogue {
     private final ChannelRef ref;
     private final Map<Long, Kept> kept = new TreeMap<>();
     private final List<FeeInput> coins = new ArrayList<>();
-    private ChannelParams params;
+    private Commitments captured;
     private boolean earned;
     private final Set<OutPoint> taken = new HashSet<>();
 
@@ -56,12 +55,12 @@ final class Rogue {
     void keep(ChannelRef of, ChannelState state) {
         if (of.equals(ref) && state instanceof Live live && !(live instanceof AwaitingSignature)) {
             Commitments commitments = live.funded().commitments();
-            long number = commitments.local().number();
-            params = commitments.params();
+            long number = commitments.localNumber();
+            captured = commitments;
             kept.computeIfAbsent(number, n -> new Kept(n,
                     CommitmentTransactions.signedLocal(commitments, node.signer(ref)),
                     CommitmentTransactions.local(commitments, node.signer(ref), n, View.LOCAL),
-                    commitments.local().htlcSignatures()));
+                    commitments.funding().htlcSignatures()));
         }
     }
 
@@ -98,7 +97,7 @@ final class Rogue {
      */
     List<Bytes> claims(Kept which, int confirmedAt, int height, Ledgerbook book,
             Function<CommitmentHtlc, Optional<Bytes32>> preimages) {
-        OurCommitmentClaims ours = new OurCommitmentClaims(ChainClaims.channel(params),
+        OurCommitmentClaims ours = new OurCommitmentClaims(ChainClaims.channel(captured),
                 node.signer(ref).commitmentPoint(which.number()));
         List<Claim> claims = new ArrayList<>(
                 ours.of(which.commitment(), which.htlcSignatures(), confirmedAt, preimages));
@@ -120,12 +119,12 @@ final class Rogue {
     private Optional<Bytes> signed(List<Claim> batch, Ledgerbook book) {
         boolean needsCoin = batch.getFirst().secondStage().filter(stage -> !stage.alone()).isPresent();
         List<FeeInput> fee = needsCoin ? List.of(coins.removeLast()) : List.of();
-        ClaimRequest request = new ClaimRequest(batch, fee, params.closeScript(), FEERATE, Long.MAX_VALUE, 0,
+        ClaimRequest request = new ClaimRequest(batch, fee, captured.params().closeScript(), FEERATE, Long.MAX_VALUE, 0,
                 ClaimRequest.Unconfirmed.NONE);
         if (!(ClaimTransaction.build(request) instanceof ClaimTransaction built)) {
             return Optional.empty();
         }
-        Bytes signed = built.signed(node.signer(ref)::signClaim);
+        Bytes signed = built.signed(node.signer(ref));
         Bytes complete = needsCoin ? TestChain.signCoins(signed, node.key, book::paidSat) : signed;
         book.madeBy(ChainTransaction.parse(complete).txid(), node);
         return Optional.of(complete);

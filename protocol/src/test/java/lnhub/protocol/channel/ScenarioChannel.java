@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -171,22 +170,18 @@ final class ScenarioChannel {
     private void publishCommitment(long blocksAskPerKw) {
         List<Bytes> transactions = new ArrayList<>(List.of(commitment.transaction()));
         if (plan.peerPaysForCommitment) {
-            AnchorClaim.of(ChainClaims.channel(peerParams()), commitment.commitment(), true).flatMap(anchor ->
+            AnchorClaim.of(ChainClaims.channel(peer.commitments()), commitment.commitment(), true).flatMap(anchor ->
                     signed(List.of(anchor), 2 * blocksAskPerKw * (2_000 + 172L * plan.htlcs.size()) / 1000))
                     .ifPresent(transactions::add);
         }
         chain.publish(peer.node, transactions);
     }
 
-    private ChannelParams peerParams() {
-        return peer.commitments().params();
-    }
-
     /** Of its own balance only a revoked one: the rest changes nothing for the hub. */
     private List<Claim> peerClaims(Ledgerbook.Mined closed, int block) {
         Function<CommitmentHtlc, Optional<Bytes32>> preimages = htlc -> pair.preimage(htlc.paymentHash())
                 .filter(_ -> planned(htlc.amountMsat()).preimageAt() <= block);
-        FundedChannel channel = ChainClaims.channel(peerParams());
+        FundedChannel channel = ChainClaims.channel(peer.commitments());
         List<Claim> claims = new ArrayList<>();
         if (closed.transaction().txid().equals(commitment.commitment().txid())) {
             OurCommitmentClaims own = new OurCommitmentClaims(channel,
@@ -246,7 +241,7 @@ final class ScenarioChannel {
                     List.of(new FeeInput(coin, coinSat, FeeInput.P2WPKH_WITNESS_SIZE)), script, feeSat, 1);
         }
         return result instanceof ClaimTransaction built ? Optional.of(TestChain.signCoins(
-                built.signed(peer.node.signer(peer.ref)::signClaim), peer.node.key, chain.book::paidSat))
+                built.signed(peer.node.signer(peer.ref)), peer.node.key, chain.book::paidSat))
                 : Optional.empty();
     }
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.RevokedHtlc;
@@ -38,11 +37,10 @@ final class SimChain {
     private final Set<ChannelRef> mustAsk = new HashSet<>();
 
     void open(Live channel) {
-        ChannelParams params = channel.funded().params();
-        Bytes script = FundingScript.scriptPubkey(params.local().basepoints().funding(),
-                params.remote().basepoints().funding());
-        ledger.add(params.funding(), script, params.capacitySat());
-        book.funding(params.funding(), params.capacitySat());
+        Bytes script = FundingScript.scriptPubkey(channel.funded().funding().localKey(),
+                channel.funded().funding().remoteKey());
+        ledger.add(channel.funded().funding().outPoint(), script, channel.funded().funding().capacitySat());
+        book.funding(channel.funded().funding().outPoint(), channel.funded().funding().capacitySat());
     }
 
     /** What is left of a wallet's coins returns to it. */

@@ -59,7 +59,7 @@ class StalledNumbersAfterAMoveTest {
         pay(3);
         pair.disconnect();
         End old = new End(pair.alice.node, standby, pair.bob.node);
-        assertThat(pair.bob.commitments().secrets().get(old.commitments().local().number())).isPresent();
+        assertThat(pair.bob.commitments().secrets().get(old.commitments().localNumber())).isPresent();
         if (stalledIsHeard) {
             hear(old, stalled);
         }
@@ -121,7 +121,7 @@ class StalledNumbersAfterAMoveTest {
         pay(2);
         pair.disconnect();
         End old = new End(pair.alice.node, standby, pair.bob.node);
-        assertThat(pair.bob.commitments().secrets().get(old.commitments().local().number())).isPresent();
+        assertThat(pair.bob.commitments().secrets().get(old.commitments().localNumber())).isPresent();
         old.tell(new Command.Connected(TestNode.FEATURES));
         if (stalledIsHeard) {
             old.receive(stalled);
@@ -237,7 +237,7 @@ class StalledNumbersAfterAMoveTest {
         Journal standby = pair.alice.journal.copy(pair.alice.node);
         pay(2);
         End old = new End(pair.alice.node, standby, pair.bob.node);
-        assertThat(pair.bob.commitments().secrets().get(old.commitments().local().number())).isPresent();
+        assertThat(pair.bob.commitments().secrets().get(old.commitments().localNumber())).isPresent();
         old.tell(new Command.Connected(TestNode.FEATURES));
         old.tell(new Command.PeerError(words));
         old.tell(new Command.PeerError("the channel is closed on chain"));

@@ -27,7 +27,7 @@ class StalledNumbersOlderThanAStandbyTest {
         pay(3);
         pair.disconnect();
         End old = new End(pair.alice.node, standby, pair.bob.node);
-        assertThat(pair.bob.commitments().secrets().get(old.commitments().local().number())).isPresent();
+        assertThat(pair.bob.commitments().secrets().get(old.commitments().localNumber())).isPresent();
         old.tell(new Command.Connected(TestNode.FEATURES));
         old.receive(stalled);
         old.tell(new Command.Disconnected());

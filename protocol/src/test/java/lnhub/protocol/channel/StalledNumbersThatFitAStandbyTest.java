@@ -29,7 +29,7 @@ class StalledNumbersThatFitAStandbyTest {
         pay(2);
         pair.disconnect();
         End old = new End(pair.alice.node, standby, pair.bob.node);
-        assertThat(pair.bob.commitments().secrets().get(old.commitments().local().number())).isPresent();
+        assertThat(pair.bob.commitments().secrets().get(old.commitments().localNumber())).isPresent();
         old.tell(new Command.Connected(TestNode.FEATURES));
         if (stalledIsHeard) {
             old.receive(stalled);

@@ -66,10 +66,10 @@ class SwappedCommitmentsTest {
         FeeInput coin = new FeeInput(outPoint, COIN_SAT, FeeInput.P2WPKH_WITNESS_SIZE);
         for (long feeSat = 2_000; feeSat <= leftSat; feeSat += feeSat / 4) {
             ClaimTransaction child = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(
-                    List.of(AnchorClaim.of(ChainClaims.channel(pair.alice.commitments().params()),
+                    List.of(AnchorClaim.of(ChainClaims.channel(pair.alice.commitments()),
                             revoked.commitment(), true).orElseThrow()),
                     List.of(coin), node.coinScript(), 253, Long.MAX_VALUE, feeSat, ClaimRequest.Unconfirmed.NONE));
-            Bytes signed = TestChain.signCoins(child.signed(node.signer(pair.alice.ref)::signClaim), node.key,
+            Bytes signed = TestChain.signCoins(child.signed(node.signer(pair.alice.ref)), node.key,
                     chained.book::paidSat);
             if (ledger.publish(List.of(revoked.transaction(), signed)).isEmpty()) {
                 leftSat -= feeSat;

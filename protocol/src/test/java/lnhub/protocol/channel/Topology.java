@@ -27,8 +27,8 @@ record Topology(int nodes, List<Edge> edges) {
         /** The funding output of this channel, whatever state it is in. */
         OutPoint funding(Entity entity) {
             return switch (entity.state) {
-                case Live live -> live.funded().params().funding();
-                case Closed closed -> closed.params().funding();
+                case Live live -> live.funded().funding().outPoint();
+                case Closed closed -> closed.funding().outPoint();
                 case Unfunded unfunded -> throw new IllegalStateException("never funded");
             };
         }

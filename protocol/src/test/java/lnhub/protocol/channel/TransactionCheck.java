@@ -3,16 +3,20 @@ package lnhub.protocol.channel;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.Funding;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.transactions.Commitment;
-import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.transactions.HtlcTransaction;
 import lnhub.protocol.transactions.Interpreter;
+import lnhub.protocol.transactions.KeyDerivation;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
@@ -23,13 +27,9 @@ final class TransactionCheck {
     private TransactionCheck() {
     }
 
-    static TransactionOutput fundingOutput(ChannelParams params) {
-        return new TransactionOutput(params.capacitySat(), FundingScript.scriptPubkey(
-                params.local().basepoints().funding(), params.remote().basepoints().funding()));
-    }
-
-    static void spendsFunding(Bytes transaction, ChannelParams params) {
-        Interpreter.checkSpends(transaction, params.funding(), fundingOutput(params));
+    static void spendsFunding(Bytes transaction, Funding funding) {
+        Interpreter.checkSpends(transaction, funding.outPoint(),
+                new TransactionOutput(funding.capacitySat(), funding.output().scriptPubkey()));
     }
 
     /**
@@ -38,16 +38,17 @@ final class TransactionCheck {
      *
      * @param preimages those known, by hash
      */
-    static void current(Commitments commitments, Signer signer, Function<Bytes32, Optional<Bytes32>> preimages) {
-        long number = commitments.local().number();
+    static void current(Commitments commitments, ChannelKeys keys, Function<Bytes32, Optional<Bytes32>> preimages) {
+        ChannelSigner signer = new LocalChannelSigner(keys);
+        long number = commitments.localNumber();
         Commitment commitment = CommitmentTransactions.local(commitments, signer, number, View.LOCAL);
-        spendsFunding(CommitmentTransactions.signedLocal(commitments, signer), commitments.params());
+        spendsFunding(CommitmentTransactions.signedLocal(commitments, signer), commitments.funding());
         List<HtlcTransaction> htlcs = commitment.htlcTransactions();
-        List<Signature> ours = signer.signHtlcs(htlcs.stream().map(HtlcTransaction::holderSighash).toList(),
-                signer.commitmentPoint(number));
+        PrivateKey key = KeyDerivation.derivePrivateKey(keys.htlcBase(), commitment.perCommitmentPoint());
+        List<Signature> ours = htlcs.stream().map(htlc -> Secp256k1.sign(htlc.holderSighash(), key)).toList();
         for (int i = 0; i < htlcs.size(); i++) {
             HtlcTransaction htlc = htlcs.get(i);
-            Signature theirs = commitments.local().htlcSignatures().get(i);
+            Signature theirs = commitments.funding().htlcSignatures().get(i);
             Optional<Bytes> signed = htlc.htlc().offeredByHolder()
                     ? Optional.of(htlc.signedTimeout(ours.get(i), theirs))
                     : signedSuccess(htlc, ours.get(i), theirs, preimages);

@@ -118,7 +118,8 @@ class TransitionsTest {
                 .flatMap(record -> record.events().stream()).filter(TransitionsTest::fitsAnywhere).forEach(this::add);
         add(new Event.FundingAbandoned("why"), new Event.DataLost("why"), new Event.WriteBarrier(),
                 new Event.AliasReceived(pair.scid),
-                new Event.Restored(pair.alice.commitments().params(), Optional.empty(), 1));
+                new Event.Restored(pair.alice.commitments().params(), pair.alice.commitments().funding().output(),
+                Optional.empty(), 1));
         Origin.Local payment = new Origin.Local(Onions.hash(1), 1);
         add(new Event.LocalRefused(payment, Bytes.EMPTY), new Event.OfferRefused(pair.alice.ref, 0, 0),
                 new Event.UpstreamAcked(List.of(payment)), new Event.HistoryAcked(List.of()),

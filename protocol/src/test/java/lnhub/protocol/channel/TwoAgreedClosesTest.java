@@ -32,7 +32,7 @@ class TwoAgreedClosesTest {
         hub.node.height = MINED;
         hub.tell(new Command.CaughtUp(MINED));
         hub.effects.clear();
-        hub.tell(new Command.OutputSpent(hub.commitments().params().funding(), first, MINED,
+        hub.tell(new Command.OutputSpent(hub.commitments().funding().outPoint(), first, MINED,
                 Hashes.sha256(new byte[] {1})));
         assertThat(((OnChain) hub.state()).spend()).contains(new FundingSpend.MutualClose());
         assertThat(((OnChain) hub.state()).lost()).isFalse();

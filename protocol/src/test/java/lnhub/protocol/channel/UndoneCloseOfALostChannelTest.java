@@ -24,7 +24,8 @@ class UndoneCloseOfALostChannelTest {
         End before = chained.alice.end;
         End restored = new End(before.node, new Journal(before.ref, before.node), chained.pair.bob.node);
         chained.alice = new ChainEnd(restored, ledger, chained.book);
-        chained.alice.tell(new Command.Restore(before.commitments().params(), Optional.empty(), 1));
+        chained.alice.tell(new Command.Restore(before.commitments().params(), before.commitments().funding().output(),
+                Optional.empty(), 1));
         theBalanceComesBack(chained);
     }
 

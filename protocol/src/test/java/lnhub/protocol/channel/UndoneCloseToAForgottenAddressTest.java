@@ -38,7 +38,7 @@ class UndoneCloseToAForgottenAddressTest {
         close = ((Closing) pair.bob.state()).transaction();
         pair.disconnect();
         old = new End(pair.bob.node, older, pair.alice.node);
-        assertThat(old.commitments().local().number()).isLessThan(pair.bob.commitments().local().number());
+        assertThat(old.commitments().localNumber()).isLessThan(pair.bob.commitments().localNumber());
     }
 
     @Test

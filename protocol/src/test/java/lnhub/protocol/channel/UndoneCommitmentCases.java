@@ -66,12 +66,12 @@ public final class UndoneCommitmentCases {
         chained.pair.exchange();
         Rogue.Kept current = kept();
         confirm(current, 0);
-        Claim anchor = AnchorClaim.of(ChainClaims.channel(peer.end.commitments().params()), current.commitment(), true)
+        Claim anchor = AnchorClaim.of(ChainClaims.channel(peer.end.commitments()), current.commitment(), true)
                 .orElseThrow();
         ClaimTransaction child = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(List.of(anchor),
                 List.of(peersCoin), peer.end.node.coinScript(), CALM_PER_KW, Long.MAX_VALUE, 0,
                 ClaimRequest.Unconfirmed.NONE));
-        publish(TestChain.signCoins(child.signed(peer.end.node.signer(peer.end.ref)::signClaim), peer.end.node.key,
+        publish(TestChain.signCoins(child.signed(peer.end.node.signer(peer.end.ref)), peer.end.node.key,
                 spent -> PEERS_COIN_SAT));
         fanOut(new OutPoint(child.txid(), 0), child.outputs().getFirst().amountSat(), descendants - 2);
         undoAndWait(current);

@@ -8,7 +8,7 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.channel.commitment.Signer;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.Signature;
@@ -190,12 +190,12 @@ class UnrelayedAfterAReorganisationTest {
 
     private static Bytes commitment(End peer, boolean highS) {
         Commitments commitments = peer.commitments();
-        Signer signer = peer.node.signer(peer.ref);
-        Commitment his = CommitmentTransactions.local(commitments, signer, commitments.local().number(), View.LOCAL);
-        Signature low = signer.signFunding(his.sighash());
+        ChannelSigner signer = peer.node.signer(peer.ref);
+        Commitment his = CommitmentTransactions.local(commitments, signer, commitments.localNumber(), View.LOCAL);
+        Signature low = signer.signLocalCommitment(his);
         BigInteger s = new BigInteger(low.toHex().substring(Signature.SIZE), 16);
         Signature high = Signature.fromHex(low.toHex().substring(0, Signature.SIZE) + ORDER.subtract(s).toString(16));
-        return his.signedTransaction(highS ? high : low, commitments.local().signature());
+        return his.signedTransaction(highS ? high : low, commitments.funding().signature());
     }
 
     private long takenSat(ChainEnd hub) {

@@ -33,8 +33,8 @@ class WhatAnUnfundedChannelKeepsTest {
     /** In a block any witness spends an output of a witness version that has no rules yet (BIP 141). */
     @Test
     void nothingOfASpendThatOnlyShowsBothKeys() {
-        Bytes script = FundingScript.witnessScript(params.local().basepoints().funding(),
-                params.remote().basepoints().funding());
+        Bytes script = FundingScript.witnessScript(pair.bob.commitments().funding().localKey(),
+                pair.bob.commitments().funding().remoteKey());
         pair.bob.tell(new Command.OutputSpent(pair.funding, spend(20_000, script), TestNode.HEIGHT + 1,
                 Onions.hash(9)));
 

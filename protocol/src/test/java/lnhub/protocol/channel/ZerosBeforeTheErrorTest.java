@@ -25,7 +25,7 @@ class ZerosBeforeTheErrorTest {
     @BeforeEach
     void restore() {
         restored.tell(new Command.Connected(new Command.PeerFeatures(true, true, true, true)));
-        restored.tell(new Command.Restore(params, Optional.empty(), 1));
+        restored.tell(new Command.Restore(params, pair.alice.commitments().funding().output(), Optional.empty(), 1));
     }
 
     @Test
@@ -47,7 +47,7 @@ class ZerosBeforeTheErrorTest {
     @Test
     void whenThePeerBegins() {
         restored.receive(new ChannelReestablish(params.channelId(), 1, 0, Bytes32.ZEROES,
-                params.remote().basepoints().funding(), TlvStream.EMPTY));
+                pair.alice.commitments().funding().remoteKey(), TlvStream.EMPTY));
         assertThat(restored.sent).extracting(Message::type).containsExactly(ChannelReestablish.TYPE, ErrorMessage.TYPE);
     }
 }

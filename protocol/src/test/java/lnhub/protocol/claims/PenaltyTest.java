@@ -15,11 +15,13 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Claim.Kind;
 import lnhub.protocol.claims.PenaltyClaims.Found;
+import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentHtlc;
 import lnhub.protocol.transactions.CommitmentSpec;
 import lnhub.protocol.transactions.EachFormat;
+import lnhub.protocol.transactions.KeyDerivation;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.PerCommitment;
 import lnhub.protocol.transactions.TransactionOutput;
@@ -177,8 +179,8 @@ class PenaltyTest {
                 Scene.records(breach.htlcs(), NUMBER), H);
         assertThat(found.claims()).extracting(Claim::kind).containsExactly(Kind.TO_REMOTE);
         assertThat(found.unexplained()).hasSize(7);
-        ClaimSigner lying = (hash, key) -> breach.scene().signer().sign(hash,
-                key instanceof SigningKey.Revocation ? new SigningKey.Revocation(wrong.secret()) : key);
+        ClaimSigner lying = (transaction, input) -> Secp256k1.sign(transaction.sighash(input),
+                KeyDerivation.revocationPrivateKey(breach.scene().us().revocationBase(), wrong.secret()));
         for (Claim claim : Scene.only(breach.found().claims(), Kind.PENALTY_DELAYED, Kind.PENALTY_HTLC)) {
             Bytes signed = Scene.built(List.of(claim), List.of()).signed(lying);
             assertThatThrownBy(() -> breach.chain().check(signed, H + 1)).isInstanceOf(RuntimeException.class);

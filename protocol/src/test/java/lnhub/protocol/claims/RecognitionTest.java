@@ -121,12 +121,12 @@ class RecognitionTest {
     @EachFormat
     void aMutualClosePaysAgreedScripts(CommitmentFormat format) {
         Scene scene = Scene.of(format);
-        Bytes agreed = ClosingTransaction.build(Scene.FUNDING, Scene.CAPACITY_SAT, scene.us().basepoints().funding(),
-                scene.them().basepoints().funding(), true, OUR_SCRIPT, THEIR_SCRIPT, 60_000_000, 40_000_000, 500,
+        Bytes agreed = ClosingTransaction.build(Scene.FUNDING, Scene.CAPACITY_SAT, scene.us().funding().publicKey(),
+                scene.them().funding().publicKey(), true, OUR_SCRIPT, THEIR_SCRIPT, 60_000_000, 40_000_000, 500,
                 Scene.DUST_SAT).unsignedTransaction();
         assertThat(recognise(scene, true, agreed)).isInstanceOf(FundingSpend.MutualClose.class);
         Bytes elsewhere = ClosingTransaction.build(Scene.FUNDING, Scene.CAPACITY_SAT,
-                scene.us().basepoints().funding(), scene.them().basepoints().funding(), true,
+                scene.us().funding().publicKey(), scene.them().funding().publicKey(), true,
                 OUR_SCRIPT, Op.p2wsh(Bytes.fromHex("52")), 60_000_000, 40_000_000, 500, Scene.DUST_SAT)
                 .unsignedTransaction();
         assertThat(recognise(scene, true, elsewhere)).isInstanceOf(FundingSpend.Unknown.class);

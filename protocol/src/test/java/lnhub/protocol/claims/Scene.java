@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PrivateKey;
@@ -66,14 +67,14 @@ record Scene(CommitmentFormat format, ChannelKeys us, ChannelKeys them, boolean 
     private CommitmentParams params(ChannelKeys holder, ChannelKeys other, boolean holderIsFunder, int delay) {
         PublicKey funder = (holderIsFunder ? holder : other).basepoints().payment();
         PublicKey fundee = (holderIsFunder ? other : holder).basepoints().payment();
-        return new CommitmentParams(format, FUNDING, CAPACITY_SAT, holder.basepoints().funding(),
-                other.basepoints().funding(), holderIsFunder, DUST_SAT, delay, funder, fundee);
+        return new CommitmentParams(format, FUNDING, CAPACITY_SAT, holder.funding().publicKey(),
+                other.funding().publicKey(), holderIsFunder, DUST_SAT, delay, funder, fundee);
     }
 
     TestChain chain() {
         TestChain chain = new TestChain();
         chain.add(FUNDING, new TransactionOutput(CAPACITY_SAT, FundingScript.scriptPubkey(
-                us.basepoints().funding(), them.basepoints().funding())), HEIGHT - 1000);
+                us.funding().publicKey(), them.funding().publicKey())), HEIGHT - 1000);
         return chain;
     }
 
@@ -144,14 +145,7 @@ record Scene(CommitmentFormat format, ChannelKeys us, ChannelKeys them, boolean 
     }
 
     ClaimSigner signer() {
-        return (hash, key) -> Secp256k1.sign(hash, switch (key) {
-            case SigningKey.DelayedPayment(PublicKey point) -> KeyDerivation.derivePrivateKey(us.delayedBase(), point);
-            case SigningKey.Htlc(PublicKey point) -> KeyDerivation.derivePrivateKey(us.htlcBase(), point);
-            case SigningKey.Revocation(Bytes32 secret) ->
-                    KeyDerivation.revocationPrivateKey(us.revocationBase(), secret);
-            case SigningKey.Payment() -> us.paymentBase();
-            case SigningKey.Funding() -> us.funding();
-        });
+        return new LocalChannelSigner(us);
     }
 
     /** The secrets the peer has revealed, of commitments 0 to count - 1. */

@@ -201,8 +201,8 @@ class UnilateralCloseTest {
         }
         for (Claim claim : scene.ourClaims(commitment, NUMBER)) {
             ClaimTransaction transaction = ClaimAssertions.single(chain, scene, claim);
-            Bytes signed = chain.signCoins(transaction.signed((hash, key) ->
-                    Secp256k1.sign(hash, scene.us().funding())));
+            Bytes signed = chain.signCoins(transaction.signed((built, input) ->
+                    Secp256k1.sign(built.sighash(input), scene.us().funding())));
             assertThatThrownBy(() -> chain.check(signed, H + 1000)).isInstanceOf(RuntimeException.class);
         }
     }

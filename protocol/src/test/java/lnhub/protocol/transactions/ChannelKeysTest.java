@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Set;
-import lnhub.protocol.channel.commitment.LocalSigner;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.units.Bytes;
@@ -17,7 +17,7 @@ class ChannelKeysTest {
 
     @Test
     void aSignerHasTheSecretsOfTheSeedInWhateverOrderItIsAsked() {
-        LocalSigner signer = new LocalSigner(KEYS);
+        LocalChannelSigner signer = new LocalChannelSigner(KEYS);
         for (long number : new long[] {0, 1, 255, 256, 254, 257, 511, 512, 1 << 16, CommitmentNumber.MAX, 0}) {
             assertThat(signer.commitmentSecret(number)).isEqualTo(PerCommitment.secret(KEYS.commitmentSeed(), number));
             assertThat(signer.commitmentPoint(number)).isEqualTo(PerCommitment.point(KEYS.commitmentSeed(), number));
@@ -27,7 +27,7 @@ class ChannelKeysTest {
     /** Written down once: should these ever differ, old channels' money is lost. */
     @Test
     void derivationNeverChanges() {
-        assertThat(KEYS.basepoints().funding().toHex()).isEqualTo(
+        assertThat(KEYS.funding().publicKey().toHex()).isEqualTo(
                 "023e4517619c08dafcb50d3b713d73fea5431adc1cabae303ee554ea612eeba6cc");
         assertThat(KEYS.basepoints().revocation().toHex()).isEqualTo(
                 "0350d7724b695cc84a4fc8f6af2d6b82fea048ae239976979e266cbf1ab01b50e4");
@@ -52,9 +52,12 @@ class ChannelKeysTest {
     @Test
     void keysDifferFromEachOtherAndBetweenChannels() {
         Basepoints ours = KEYS.basepoints();
-        Basepoints next = ChannelKeys.derive(SEED, Bytes.fromHex("010102030405060708090a0b0c0d0e0f")).basepoints();
-        assertThat(Set.of(ours.funding(), ours.revocation(), ours.payment(), ours.delayedPayment(), ours.htlc(),
-                next.funding(), next.revocation(), next.payment(), next.delayedPayment(), next.htlc())).hasSize(10);
+        ChannelKeys other = ChannelKeys.derive(SEED, Bytes.fromHex("010102030405060708090a0b0c0d0e0f"));
+        Basepoints next = other.basepoints();
+        assertThat(Set.of(KEYS.funding().publicKey(), ours.revocation(), ours.payment(), ours.delayedPayment(),
+                ours.htlc(),
+                other.funding().publicKey(), next.revocation(), next.payment(), next.delayedPayment(), next.htlc()))
+                .hasSize(10);
     }
 
     @Test

@@ -18,9 +18,9 @@ import lnhub.protocol.units.Bytes32;
 final class CommitmentVectors {
     static final JsonNode ROOT = read("commitments.json");
     static final JsonNode COMMON = ROOT.get("common");
-    static final Basepoints LOCAL = new Basepoints(key("local_funding_pubkey"), key("local_payment_basepoint"),
+    static final Basepoints LOCAL = new Basepoints(key("local_payment_basepoint"),
             key("local_payment_basepoint"), key("local_delayed_payment_basepoint"), key("local_htlc_basepoint"));
-    static final Basepoints REMOTE = new Basepoints(key("remote_funding_pubkey"), key("remote_revocation_basepoint"),
+    static final Basepoints REMOTE = new Basepoints(key("remote_revocation_basepoint"),
             key("remote_payment_basepoint"), key("remote_payment_basepoint"), key("remote_htlc_basepoint"));
 
     private CommitmentVectors() {
@@ -41,7 +41,7 @@ final class CommitmentVectors {
                     Bytes32.fromHex(COMMON.get("funding_tx_id").asText()).reversed(),
                     COMMON.get("funding_output_index").asInt());
             return new CommitmentParams(format(), funding, COMMON.get("funding_amount_satoshi").asLong(),
-                    LOCAL.funding(), REMOTE.funding(), true, json.get("dustLimitSat").asLong(),
+                    key("local_funding_pubkey"), key("remote_funding_pubkey"), true, json.get("dustLimitSat").asLong(),
                     COMMON.get("local_delay").asInt(), LOCAL.payment(), REMOTE.payment());
         }
 

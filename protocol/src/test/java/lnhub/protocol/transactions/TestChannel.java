@@ -43,7 +43,8 @@ record TestChannel(CommitmentFormat format, boolean holderIsFunder, long capacit
     CommitmentParams params() {
         Basepoints holder = HOLDER.basepoints();
         Basepoints other = OTHER.basepoints();
-        return new CommitmentParams(format, FUNDING, capacitySat, holder.funding(), other.funding(), holderIsFunder,
+        return new CommitmentParams(format, FUNDING, capacitySat, HOLDER.funding().publicKey(),
+                OTHER.funding().publicKey(), holderIsFunder,
                 dustLimitSat, TO_SELF_DELAY,
                 holderIsFunder ? holder.payment() : other.payment(),
                 holderIsFunder ? other.payment() : holder.payment());

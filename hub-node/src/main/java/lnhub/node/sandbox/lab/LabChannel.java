@@ -3,9 +3,9 @@ package lnhub.node.sandbox.lab;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.claims.ClaimSigner;
 import lnhub.protocol.claims.FundedChannel;
-import lnhub.protocol.claims.SigningKey;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
@@ -199,14 +199,6 @@ final class LabChannel {
 
     /** Signs as a party can: with its own secrets, and secrets of the other that it was told. */
     ClaimSigner signer(Party party) {
-        ChannelKeys own = keys.get(party);
-        return (hash, key) -> Secp256k1.sign(hash, switch (key) {
-            case SigningKey.DelayedPayment(PublicKey point) -> KeyDerivation.derivePrivateKey(own.delayedBase(), point);
-            case SigningKey.Htlc(PublicKey point) -> KeyDerivation.derivePrivateKey(own.htlcBase(), point);
-            case SigningKey.Revocation(Bytes32 secret) ->
-                    KeyDerivation.revocationPrivateKey(own.revocationBase(), secret);
-            case SigningKey.Payment() -> own.paymentBase();
-            case SigningKey.Funding() -> own.funding();
-        });
+        return new LocalChannelSigner(keys.get(party));
     }
 }

@@ -5,6 +5,7 @@ import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentParams;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -12,7 +13,7 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
 /**
- * What never changes in a channel once its funding is known.
+ * What never changes in a channel. What belongs to a funding output is in {@link Funding}.
  *
  * @param minimumDepth confirmations before its place in the chain counts, and before channel_ready unless zeroConf
  * @param closeScript where a mutual close pays us
@@ -21,17 +22,16 @@ import lnhub.protocol.units.ShortChannelId;
  * @param zeroConf whether it is used before its funding confirms (option_zeroconf): the fundee trusts the funder
  */
 public record ChannelParams(ChannelRef ref, Bytes32 channelId, PublicKey localNodeId, PublicKey remoteNodeId,
-        boolean funder, boolean announced, CommitmentFormat format, OutPoint funding, long capacitySat,
-        SideParams local, SideParams remote, int minimumDepth, boolean anySegwit,
-        Bytes closeScript, boolean aliasOnly, boolean zeroConf) {
+        boolean funder, boolean announced, CommitmentFormat format, SideParams local, SideParams remote,
+        int minimumDepth, boolean anySegwit, Bytes closeScript, boolean aliasOnly, boolean zeroConf) {
     /** The short channel ids from block 4,194,304 on. */
     private static final long NO_BLOCK_YET = 1L << 62;
 
     /** With the basic channel_type of its format. */
     public ChannelParams(ChannelRef ref, Bytes32 channelId, PublicKey localNodeId, PublicKey remoteNodeId,
-            boolean funder, boolean announced, CommitmentFormat format, OutPoint funding, long capacitySat,
-            SideParams local, SideParams remote, int minimumDepth, boolean anySegwit, Bytes closeScript) {
-        this(ref, channelId, localNodeId, remoteNodeId, funder, announced, format, funding, capacitySat, local, remote,
+            boolean funder, boolean announced, CommitmentFormat format, SideParams local, SideParams remote,
+            int minimumDepth, boolean anySegwit, Bytes closeScript) {
+        this(ref, channelId, localNodeId, remoteNodeId, funder, announced, format, local, remote,
                 minimumDepth, anySegwit, closeScript, false, false);
     }
 
@@ -56,17 +56,17 @@ public record ChannelParams(ChannelRef ref, Bytes32 channelId, PublicKey localNo
         return new ShortChannelId(random >>> 2 | NO_BLOCK_YET);
     }
 
-    /** The shape of our commitments. */
-    public CommitmentParams localCommitment() {
-        return new CommitmentParams(format, funding, capacitySat, local.basepoints().funding(),
-                remote.basepoints().funding(), funder, local.dustLimitSat(), remote.toSelfDelay(),
+    /** The shape of our commitments on this output. */
+    public CommitmentParams localCommitment(FundingOutput funding) {
+        return new CommitmentParams(format, funding.outPoint(), funding.capacitySat(), funding.localKey(),
+                funding.remoteKey(), funder, local.dustLimitSat(), remote.toSelfDelay(),
                 funderSide().basepoints().payment(), fundeeSide().basepoints().payment());
     }
 
-    /** The shape of the peer's commitments. */
-    public CommitmentParams remoteCommitment() {
-        return new CommitmentParams(format, funding, capacitySat, remote.basepoints().funding(),
-                local.basepoints().funding(), !funder, remote.dustLimitSat(), local.toSelfDelay(),
+    /** The shape of the peer's commitments on it. */
+    public CommitmentParams remoteCommitment(FundingOutput funding) {
+        return new CommitmentParams(format, funding.outPoint(), funding.capacitySat(), funding.remoteKey(),
+                funding.localKey(), !funder, remote.dustLimitSat(), local.toSelfDelay(),
                 funderSide().basepoints().payment(), fundeeSide().basepoints().payment());
     }
 

@@ -22,30 +22,30 @@ public final class CommitmentTransactions {
     private CommitmentTransactions() {
     }
 
-    public static Commitment local(Commitments commitments, Signer signer, long number, View view) {
+    public static Commitment local(Commitments commitments, ChannelSigner signer, long number, View view) {
         ChannelParams params = commitments.params();
         CommitmentKeys keys = signer.localKeys(number, params.local().basepoints(), params.remote().basepoints());
-        return Commitment.build(params.localCommitment(), keys, number, commitments.spec(view));
+        return Commitment.build(commitments.localCommitment(), keys, number, commitments.spec(view));
     }
 
     public static Commitment remote(Commitments commitments, PublicKey point, long number, View view) {
         ChannelParams params = commitments.params();
         CommitmentKeys keys = CommitmentKeys.derive(point, params.remote().basepoints(),
                 params.local().basepoints());
-        return Commitment.build(params.remoteCommitment(), keys, number, commitments.spec(view));
+        return Commitment.build(commitments.remoteCommitment(), keys, number, commitments.spec(view));
     }
 
     /** Our signatures of the peer's next commitment, or of the one that still waits for its revocation. */
-    public static CommitmentSigned sign(Commitments commitments, Signer signer, View view) {
+    public static CommitmentSigned sign(Commitments commitments, ChannelSigner signer, View view) {
         Commitments.Remote remote = commitments.remote();
         ChannelParams params = commitments.params();
         CommitmentKeys keys = signer.remoteKeys(remote.nextPoint(), params.local().basepoints(),
                 params.remote().basepoints());
-        Commitment commitment = Commitment.build(params.remoteCommitment(), keys, remote.number() + 1,
+        Commitment commitment = Commitment.build(commitments.remoteCommitment(), keys, remote.number() + 1,
                 commitments.spec(view));
-        return new CommitmentSigned(params.channelId(), signer.signFunding(commitment.sighash()),
-                signer.signHtlcs(hashes(commitment.htlcTransactions()), remote.nextPoint()),
-                TlvStream.of(FUNDING_TXID, params.funding().txid().toBytes()));
+        ChannelSigner.CommitmentSignatures signed = signer.signRemoteCommitment(commitment);
+        return new CommitmentSigned(params.channelId(), signed.signature(), signed.htlcSignatures(),
+                TlvStream.of(FUNDING_TXID, commitments.funding().outPoint().txid().toBytes()));
     }
 
     private static List<Bytes32> hashes(List<HtlcTransaction> htlcs) {
@@ -57,13 +57,13 @@ public final class CommitmentTransactions {
     }
 
     /** What is wrong with the peer's signatures of our next commitment, if anything is. */
-    public static Optional<String> faultIn(Commitments next, Signer signer, CommitmentSigned message) {
-        long number = next.local().number() + 1;
+    public static Optional<String> faultIn(Commitments next, ChannelSigner signer, CommitmentSigned message) {
+        long number = next.localNumber() + 1;
         ChannelParams params = next.params();
         CommitmentKeys keys = signer.localKeys(number, params.local().basepoints(), params.remote().basepoints());
-        Commitment commitment = Commitment.build(params.localCommitment(), keys, number, next.spec(View.LOCAL_NEXT));
+        Commitment commitment = Commitment.build(next.localCommitment(), keys, number, next.spec(View.LOCAL_NEXT));
         if (Secp256k1.firstInvalid(List.of(commitment.sighash()), List.of(message.signature()),
-                params.remote().basepoints().funding()) >= 0) {
+                next.funding().remoteKey()) >= 0) {
             return Optional.of("invalid signature of commitment " + number);
         }
         List<HtlcTransaction> htlcs = commitment.htlcTransactions();
@@ -77,9 +77,9 @@ public final class CommitmentTransactions {
     }
 
     /** Our current commitment with both signatures: what a force close publishes. */
-    public static Bytes signedLocal(Commitments commitments, Signer signer) {
-        Commitment commitment = local(commitments, signer, commitments.local().number(), View.LOCAL);
-        Signature ours = signer.signFunding(commitment.sighash());
-        return commitment.signedTransaction(ours, commitments.local().signature());
+    public static Bytes signedLocal(Commitments commitments, ChannelSigner signer) {
+        Commitment commitment = local(commitments, signer, commitments.localNumber(), View.LOCAL);
+        Signature ours = signer.signLocalCommitment(commitment);
+        return commitment.signedTransaction(ours, commitments.funding().signature());
     }
 }

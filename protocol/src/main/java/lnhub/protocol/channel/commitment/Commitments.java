@@ -5,6 +5,7 @@ import java.util.List;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.CommitmentHtlc;
+import lnhub.protocol.transactions.CommitmentParams;
 import lnhub.protocol.transactions.CommitmentSpec;
 import lnhub.protocol.transactions.SecretStore;
 import lnhub.protocol.units.Bytes32;
@@ -13,7 +14,8 @@ import lnhub.protocol.units.Bytes32;
  * The arithmetic of a channel: who owns what in each of its commitments. Durable updates only; proposals that are
  * not signed yet live in the channel's link and are laid on top with {@link #proposing}.
  *
- * @param local our current commitment
+ * @param fundings the outputs on which each commitment is signed. Without splicing there is exactly one
+ * @param localNumber of our current commitment
  * @param remote the peer's commitments
  * @param localMsat what we own when every HTLC is still with the side that offered it
  * @param remoteMsat the same of the peer
@@ -25,13 +27,15 @@ import lnhub.protocol.units.Bytes32;
  * @param sentMsat in all HTLCs that we offered and that were fulfilled, since the beginning
  * @param receivedMsat the same of the peer's
  */
-public record Commitments(ChannelParams params, Local local, Remote remote, long localMsat, long remoteMsat,
-        int feeratePerKw, List<StagedFee> fees, HtlcTable<Htlc.Offered> offered, HtlcTable<Htlc.Received> received,
-        long nextOfferedId, long nextReceivedId, SecretStore secrets, List<Update> unacked,
-        boolean commitmentSentLast, long sentMsat, long receivedMsat) {
+public record Commitments(ChannelParams params, List<Funding> fundings, long localNumber, Remote remote,
+        long localMsat, long remoteMsat, int feeratePerKw, List<StagedFee> fees, HtlcTable<Htlc.Offered> offered,
+        HtlcTable<Htlc.Received> received, long nextOfferedId, long nextReceivedId, SecretStore secrets,
+        List<Update> unacked, boolean commitmentSentLast, long sentMsat, long receivedMsat) {
 
-    /** Our commitment {@code number}, with the peer's signatures of it. */
-    public record Local(long number, Signature signature, List<Signature> htlcSignatures) {
+    public Commitments {
+        if (fundings.isEmpty()) {
+            throw new IllegalArgumentException("a channel has at least one funding");
+        }
     }
 
     /**
@@ -51,11 +55,11 @@ public record Commitments(ChannelParams params, Local local, Remote remote, long
     public record StagedFee(int feeratePerKw, int stage) {
     }
 
-    public static Commitments initial(ChannelParams params, long localMsat, long remoteMsat, int feeratePerKw,
-            PublicKey remoteFirstPoint, Signature remoteSignature) {
+    public static Commitments initial(ChannelParams params, Funding funding, long localMsat, long remoteMsat,
+            int feeratePerKw, PublicKey remoteFirstPoint) {
         // The point of their commitment 1 comes with channel_ready; until then nothing can be signed.
         Remote remote = new Remote(0, remoteFirstPoint, remoteFirstPoint, false);
-        return new Commitments(params, new Local(0, remoteSignature, List.of()), remote, localMsat, remoteMsat,
+        return new Commitments(params, List.of(funding), 0, remote, localMsat, remoteMsat,
                 feeratePerKw, List.of(), HtlcTable.empty(), HtlcTable.empty(), 0, 0, SecretStore.EMPTY, List.of(),
                 false, 0, 0);
     }
@@ -64,28 +68,33 @@ public record Commitments(ChannelParams params, Local local, Remote remote, long
 
     public Commitments commitmentSent(List<Update> updates) {
         Commitments next = proposing(updates, List.of()).step(Stage.Step.COMMITMENT_SENT);
-        return next.with(next.local, new Remote(remote.number, remote.point, remote.nextPoint, true), updates, true);
+        return next.with(fundings, localNumber, new Remote(remote.number, remote.point, remote.nextPoint, true),
+                updates, true);
     }
 
     public Commitments commitmentReceived(List<Update> updates, Signature signature, List<Signature> htlcSignatures) {
         Commitments next = proposing(List.of(), updates).step(Stage.Step.COMMITMENT_RECEIVED);
-        return next.with(new Local(local.number + 1, signature, htlcSignatures), next.remote, unacked, false);
+        return next.with(List.of(funding().signed(signature, htlcSignatures)), localNumber + 1, next.remote, unacked,
+                false);
     }
 
     public Commitments revocationReceived(Bytes32 secret, PublicKey nextPoint) {
         Commitments next = step(Stage.Step.REVOCATION_RECEIVED)
-                .with(local, new Remote(remote.number + 1, remote.nextPoint, nextPoint, false), List.of(),
+                .with(fundings, localNumber, new Remote(remote.number + 1, remote.nextPoint, nextPoint, false),
+                List.of(),
                         commitmentSentLast);
         return next.with(secrets.add(remote.number, secret));
     }
 
     public Commitments withRemoteNextPoint(PublicKey nextPoint) {
-        return with(local, new Remote(remote.number, remote.point, nextPoint, remote.awaitingRevocation), unacked,
+        return with(fundings, localNumber, new Remote(remote.number, remote.point, nextPoint,
+                remote.awaitingRevocation), unacked,
                 commitmentSentLast);
     }
 
-    public Commitments withRemoteSignature(Signature signature) {
-        return with(new Local(local.number, signature, List.of()), remote, unacked, commitmentSentLast);
+    /** The same with news of its funding. */
+    public Commitments with(Funding funding) {
+        return with(List.of(funding), localNumber, remote, unacked, commitmentSentLast);
     }
 
     public Commitments withReceived(HtlcTable<Htlc.Received> received) {
@@ -120,12 +129,28 @@ public record Commitments(ChannelParams params, Local local, Remote remote, long
             }
         }
         long gainedMsat = settling.receivedMsat() - settling.sentMsat();
-        return new Commitments(params, local, remote, localMsat + gainedMsat, remoteMsat - gainedMsat, feerate,
+        return new Commitments(params, fundings, localNumber, remote, localMsat + gainedMsat, remoteMsat - gainedMsat,
+                feerate,
                 nextFees, nextOffered, nextReceived, nextOfferedId, nextReceivedId, secrets, unacked,
                 commitmentSentLast, sentMsat + settling.sentMsat(), receivedMsat + settling.receivedMsat());
     }
 
     // --- questions ---
+
+    /** The funding that the channel runs on. */
+    public Funding funding() {
+        return fundings.getFirst();
+    }
+
+    /** The shape of our commitments on that funding. */
+    public CommitmentParams localCommitment() {
+        return params.localCommitment(funding().output());
+    }
+
+    /** The shape of the peer's. */
+    public CommitmentParams remoteCommitment() {
+        return params.remoteCommitment(funding().output());
+    }
 
     /** Balances and HTLCs of one commitment that both sides have agreed on. */
     public CommitmentSpec spec(View view) {
@@ -211,23 +236,27 @@ public record Commitments(ChannelParams params, Local local, Remote remote, long
         return with(localMsat, remoteMsat, feeratePerKw, fees,
                 offered.map(htlc -> htlc.at(htlc.stage(), htlc.removal().map(Htlc.Removal::withoutOnion))),
                 received.map(Htlc.Received::withoutOnions), nextOfferedId, nextReceivedId)
-                .with(local, remote, List.of(), commitmentSentLast);
+                .with(fundings, localNumber, remote, List.of(), commitmentSentLast);
     }
 
-    private Commitments with(Local local, Remote remote, List<Update> unacked, boolean commitmentSentLast) {
-        return new Commitments(params, local, remote, localMsat, remoteMsat, feeratePerKw, fees, offered, received,
+    private Commitments with(List<Funding> fundings, long localNumber, Remote remote, List<Update> unacked,
+            boolean commitmentSentLast) {
+        return new Commitments(params, fundings, localNumber, remote, localMsat, remoteMsat, feeratePerKw, fees,
+                offered, received,
                 nextOfferedId, nextReceivedId, secrets, unacked, commitmentSentLast, sentMsat, receivedMsat);
     }
 
     private Commitments with(SecretStore secrets) {
-        return new Commitments(params, local, remote, localMsat, remoteMsat, feeratePerKw, fees, offered, received,
+        return new Commitments(params, fundings, localNumber, remote, localMsat, remoteMsat, feeratePerKw, fees,
+                offered, received,
                 nextOfferedId, nextReceivedId, secrets, unacked, commitmentSentLast, sentMsat, receivedMsat);
     }
 
     Commitments with(long localMsat, long remoteMsat, int feeratePerKw, List<StagedFee> fees,
             HtlcTable<Htlc.Offered> offered, HtlcTable<Htlc.Received> received, long nextOfferedId,
             long nextReceivedId) {
-        return new Commitments(params, local, remote, localMsat, remoteMsat, feeratePerKw, fees, offered, received,
+        return new Commitments(params, fundings, localNumber, remote, localMsat, remoteMsat, feeratePerKw, fees,
+                offered, received,
                 nextOfferedId, nextReceivedId, secrets, unacked, commitmentSentLast, sentMsat, receivedMsat);
     }
 }

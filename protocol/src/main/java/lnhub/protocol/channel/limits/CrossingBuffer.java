@@ -25,9 +25,10 @@ public final class CrossingBuffer {
      *
      * @param offered how many HTLCs of ours are in flight, the new one included
      */
-    public static long funderKeepsMsat(ChannelParams params, int offered) {
+    public static long funderKeepsMsat(Commitments commitments, int offered) {
+        ChannelParams params = commitments.params();
         return minimumFeesMsat(params, (int) Math.min(offered + params.local().maxAcceptedHtlcs(),
-                params.capacitySat() / params.local().dustLimitSat()));
+                commitments.funding().capacitySat() / params.local().dustLimitSat()));
     }
 
     /**
@@ -39,7 +40,7 @@ public final class CrossingBuffer {
     static boolean isShort(Commitments commitments, List<Update> proposed, Tally next) {
         ChannelParams params = commitments.params();
         if (params.funder()) {
-            return next.toOtherMsat() < funderKeepsMsat(params, next.otherHtlcs());
+            return next.toOtherMsat() < funderKeepsMsat(commitments, next.otherHtlcs());
         }
         long keptMsat = params.local().channelReserveSat() * 1000
                 + Tally.feesMsat(params.format(), FeeExposure.lowestFeerate(commitments), 0, 1);

@@ -208,18 +208,19 @@ public final class Limits {
                 ? Optional.of("the funder cannot pay for " + next.untrimmed() + " HTLCs")
                 : feedsMiners(commitments, link, next, context.policy())
                         ? Optional.of("feerate_per_kw " + next.feeratePerKw() + " is unreasonably large")
-                        : Optional.empty()).or(() -> hasNoOutput(commitments.params(), View.LOCAL_NEXT, next)
+                        : Optional.empty()).or(() -> hasNoOutput(commitments,  View.LOCAL_NEXT, next)
                 ? Optional.of(NO_OUTPUT) : Optional.empty());
     }
 
     /** What we remove leaves the peer's commitment first, and may have been its last output. */
     public static boolean hasNoOutput(Commitments commitments, View view, List<Update> proposed) {
-        return hasNoOutput(commitments.params(), view, Tally.of(commitments, view, proposed));
+        return hasNoOutput(commitments,  view, Tally.of(commitments, view, proposed));
     }
 
     /** HTLCs are judged at the rate that is proposed, which the funder can take back before he signs. */
-    private static boolean hasNoOutput(ChannelParams params, View view, Tally next) {
-        long inFlightMsat = params.capacitySat() * 1000 - next.toHolderMsat() - next.toOtherMsat();
+    private static boolean hasNoOutput(Commitments commitments, View view, Tally next) {
+        ChannelParams params = commitments.params();
+        long inFlightMsat = commitments.funding().capacitySat() * 1000 - next.toHolderMsat() - next.toOtherMsat();
         long fundeeMsat = params.funder() == view.isLocal() ? next.toOtherMsat() : next.toHolderMsat();
         return next.dustMsat() == inFlightMsat
                 && Math.max(funderLeftMsat(params, view, next, 0), fundeeMsat) < highestDustMsat(params);

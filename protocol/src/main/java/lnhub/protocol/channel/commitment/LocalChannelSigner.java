@@ -3,6 +3,7 @@ package lnhub.protocol.channel.commitment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.SigningKey;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
@@ -10,13 +11,18 @@ import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.ChannelKeys;
+import lnhub.protocol.transactions.ClosingTransaction;
+import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentKeys;
+import lnhub.protocol.transactions.HtlcTransaction;
 import lnhub.protocol.transactions.KeyDerivation;
 import lnhub.protocol.transactions.PerCommitment;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelAnnouncement;
+import lnhub.protocol.wire.GossipSigning;
 
 /** Signs with keys held in this process. */
-public final class LocalSigner implements Signer {
+public final class LocalChannelSigner implements ChannelSigner {
     private final ChannelKeys keys;
     /** Of the commitment that was asked for last; null before. Two threads may both derive it. */
     private PerCommitment.Branch branch;
@@ -26,11 +32,16 @@ public final class LocalSigner implements Signer {
     private record Numbered(long number, PrivateKey secret) {
     }
 
-    public LocalSigner(ChannelKeys keys) {
+    public LocalChannelSigner(ChannelKeys keys) {
         this.keys = keys;
     }
 
-    /** Only a new channel asks for them; thousands of others wake up at a start, and five points take time. */
+    @Override
+    public PublicKey fundingKey() {
+        return keys.funding().publicKey();
+    }
+
+    /** Only a new channel asks for them; thousands of others wake up at a start, and four points take time. */
     @Override
     public Basepoints basepoints() {
         return keys.basepoints();
@@ -70,13 +81,34 @@ public final class LocalSigner implements Signer {
     }
 
     @Override
-    public Signature signFunding(Bytes32 sighash) {
-        return Secp256k1.sign(sighash, keys.funding());
+    public CommitmentSignatures signRemoteCommitment(Commitment commitment) {
+        List<HtlcTransaction> htlcs = commitment.htlcTransactions();
+        List<Signature> signatures = new ArrayList<>(htlcs.size());
+        if (!htlcs.isEmpty()) {
+            PrivateKey key = KeyDerivation.derivePrivateKey(keys.htlcBase(), commitment.perCommitmentPoint());
+            htlcs.forEach(htlc -> signatures.add(Secp256k1.sign(htlc.otherSighash(), key)));
+        }
+        return new CommitmentSignatures(Secp256k1.sign(commitment.sighash(), keys.funding()), signatures);
     }
 
     @Override
-    public Signature signClaim(Bytes32 sighash, SigningKey key) {
-        return Secp256k1.sign(sighash, switch (key) {
+    public Signature signLocalCommitment(Commitment commitment) {
+        return Secp256k1.sign(commitment.sighash(), keys.funding());
+    }
+
+    @Override
+    public Signature signClosing(ClosingTransaction closing) {
+        return Secp256k1.sign(closing.sighash(), keys.funding());
+    }
+
+    @Override
+    public Signature signAnnouncement(ChannelAnnouncement announcement) {
+        return Secp256k1.sign(GossipSigning.signedHash(announcement), keys.funding());
+    }
+
+    @Override
+    public Signature signClaim(ClaimTransaction transaction, int input) {
+        return Secp256k1.sign(transaction.sighash(input), switch (transaction.claims().get(input).key()) {
             case SigningKey.DelayedPayment(PublicKey point) ->
                     KeyDerivation.derivePrivateKey(keys.delayedBase(), point);
             case SigningKey.Htlc(PublicKey point) -> KeyDerivation.derivePrivateKey(keys.htlcBase(), point);
@@ -85,18 +117,5 @@ public final class LocalSigner implements Signer {
             case SigningKey.Payment() -> keys.paymentBase();
             case SigningKey.Funding() -> keys.funding();
         });
-    }
-
-    @Override
-    public List<Signature> signHtlcs(List<Bytes32> sighashes, PublicKey remotePerCommitmentPoint) {
-        if (sighashes.isEmpty()) {
-            return List.of();
-        }
-        PrivateKey key = KeyDerivation.derivePrivateKey(keys.htlcBase(), remotePerCommitmentPoint);
-        List<Signature> signatures = new ArrayList<>(sighashes.size());
-        for (Bytes32 hash : sighashes) {
-            signatures.add(Secp256k1.sign(hash, key));
-        }
-        return signatures;
     }
 }
