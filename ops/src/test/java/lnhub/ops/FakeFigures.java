@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.api.FiguresApi;
 import lnhub.ops.page.DatabaseCheck;
-import lnhub.protocol.channel.PendingClaim;
+import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;

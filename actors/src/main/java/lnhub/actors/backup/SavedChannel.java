@@ -28,8 +28,7 @@ public record SavedChannel(ChannelParams params, FundingOutput funding, Optional
 
     public static SavedChannel of(Live state, List<PeerCommand.Address> addresses) {
         return new SavedChannel(state.funded().params(), state.funded().funding().output(),
-                state.funded().shortChannelId(),
-                state.funded().openedAtHeight(), addresses);
+                state.funded().shortChannelId(), state.funded().openedAtHeight(), addresses);
     }
 
     /** @param earlier the same in an earlier backup: where its peer was then is better than nothing */

@@ -134,8 +134,7 @@ final class ChannelEffects {
             RelayPolicy wanted = services.node().channels().policy(ref);
             live.funded().shortChannelId().ifPresent(id -> tellGossip(new NodeChannel(ref, params,
                     live.funded().funding().output(), id,
-                    live.funded().remoteAlias(), false, 0, 0,
-                    wanted).with(wanted)));
+                    live.funded().remoteAlias(), false, 0, 0, wanted).with(wanted)));
         }
     }
 

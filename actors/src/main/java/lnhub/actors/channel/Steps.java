@@ -3,7 +3,7 @@ package lnhub.actors.channel;
 import java.util.List;
 import java.util.stream.Stream;
 import lnhub.actors.forward.ChannelRecords.Step;
-import lnhub.protocol.channel.Channel;
+import lnhub.protocol.channel.fsm.Channel;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Decision;

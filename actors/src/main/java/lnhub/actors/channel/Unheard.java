@@ -12,6 +12,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.closing.TemporaryErrors;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 
@@ -86,7 +87,8 @@ final class Unheard {
             early.get().keepError(new ChannelCommand.Tell(error));
             return true;
         }
-        boolean waits = state instanceof Live live && live.believesForItsAge(error, link, clock.millis());
+        boolean waits = state instanceof Live live && TemporaryErrors.believesForItsAge(live, error, link,
+                clock.millis());
         if (waits && aged.isEmpty()) {
             aged = Optional.of(new AgedError(error, clock.millis()));
         }

@@ -68,7 +68,7 @@ public final class PsbtTemplate {
     private static UnsignedTransaction transaction(Template.Payments payments, Function<String, Bytes> scriptOf) {
         return transaction(payments.inputs(), payments.amountsSat().entrySet().stream().map(payment ->
                 new TransactionOutput(payment.getValue(),
-                Refusals.read("address", payment.getKey(), scriptOf))).toList());
+                        Refusals.read("address", payment.getKey(), scriptOf))).toList());
     }
 
     private static UnsignedTransaction transaction(List<OutPoint> inputs, List<TransactionOutput> outputs) {

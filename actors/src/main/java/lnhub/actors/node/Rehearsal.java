@@ -19,7 +19,7 @@ import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.channel.OnionKey;
 import lnhub.persistence.kryo.KryoCodec;
-import lnhub.protocol.channel.Channel;
+import lnhub.protocol.channel.fsm.Channel;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;

@@ -22,7 +22,7 @@ import lnhub.protocol.channel.AwaitingSignature;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.PendingClaim;
+import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.View;

@@ -35,6 +35,7 @@ import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.closing.CloseCpfp;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ChildTransaction;
 import lnhub.protocol.claims.ClaimRequest;
@@ -272,7 +273,8 @@ final class TransactionCalls implements TransactionApi {
 
     /** The channel does not know whose its close address is: the wallet does when it signs. */
     private CompletionStage<Bytes> requireChild(Closing agreed, Command.Hasten haste) {
-        Bytes child = agreed.hastyChild(haste, (int) FeePolicy.lowestPerKw(services.chain().view()::feerateWithin))
+        Bytes child = new CloseCpfp(agreed)
+                .hastyChild(haste, (int) FeePolicy.lowestPerKw(services.chain().view()::feerateWithin))
                 .orElseThrow(() -> Refusals.precondition("the close pays that fee rate already, or " + haste.budgetSat()
                         + " sat out of our share do not pay for more: choose a higher rate, or allow more (budget)"));
         return services.chain().wallet().signFeeInputs(child, Optional.of(agreed.transaction()))

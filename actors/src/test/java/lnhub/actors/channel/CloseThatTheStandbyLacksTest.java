@@ -22,7 +22,7 @@ import lnhub.actors.rpc.TestStates;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Schema;
-import lnhub.protocol.channel.Barrier;
+import lnhub.protocol.channel.fsm.Barrier;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Decision;

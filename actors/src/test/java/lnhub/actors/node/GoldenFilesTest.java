@@ -103,11 +103,13 @@ class GoldenFilesTest extends GoldenFilesContract {
         List<Path> today = golden.files();
         // Former versions are not written any more.
         for (Path former : golden(FOLDER).files()) {
-            String name = former.getFileName().toString();
-            String type = name.substring(0, name.lastIndexOf("-v") + 2);
-            if (!Files.exists(folder.resolve(name)) && today.stream().anyMatch(file ->
-                    file.getFileName().toString().startsWith(type))) {
-                Files.copy(former, folder.resolve(name));
+            // By number, since a class may have another name by now.
+            String[] parts = former.getFileName().toString().split("-", 3);
+            Optional<Path> copy = today.stream().map(file -> file.getFileName().toString().split("-", 3))
+                    .filter(named -> named[0].equals(parts[0])).findFirst()
+                    .map(named -> folder.resolve(String.join("-", named[0], named[1], parts[2])));
+            if (copy.filter(Files::notExists).isPresent()) {
+                Files.copy(former, copy.get());
             }
         }
         golden.requireComplete();

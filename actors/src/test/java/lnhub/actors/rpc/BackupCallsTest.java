@@ -265,7 +265,7 @@ class BackupCallsTest {
     void anotherAddressDoesNotShowThatThoseOfTheBackupWereHeard() throws Exception {
         assertNotDone(Optional.of(TestConnection.of(TestStates.PEER, ADDRESS.port() + 1, false, 0)),
                 ChannelState.NEW.apply(new Event.Restored(TestStates.params(1), TestStates.output(1),
-                Optional.of(TestStates.id(1)), 400)));
+                        Optional.of(TestStates.id(1)), 400)));
     }
 
     @Test
@@ -296,7 +296,7 @@ class BackupCallsTest {
             answer(survivor, TestStates.normal(1));
             answer(survivor, ChannelState.NEW.apply(
                     new Event.Restored(TestStates.params(2), TestStates.output(2), Optional.of(TestStates.id(2)),
-                    400)));
+                            400)));
 
             assertThat(survivor.peer.expectMessageClass(PeerCommand.Recall.class).addresses()).containsExactly(ADDRESS);
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import lnhub.actors.api.NodeApi.PendingChannel;
 import lnhub.protocol.channel.Event;
-import lnhub.protocol.channel.PendingClaim;
+import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.units.Bytes;

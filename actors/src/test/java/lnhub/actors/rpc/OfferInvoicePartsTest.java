@@ -61,6 +61,6 @@ class OfferInvoicePartsTest {
                 List.of(Bytes.EMPTY))), new PaymentPath.Terms(0, 0, 80, 1, 9_000));
         return Bolt12Invoice.answering(request, Optional.empty(),
                 Bolt12Invoice.unsigned(request, List.of(path), features, now, TestStates.HASH, 5_001,
-                ISSUER.publicKey()).sign(ISSUER)).text();
+                        ISSUER.publicKey()).sign(ISSUER)).text();
     }
 }

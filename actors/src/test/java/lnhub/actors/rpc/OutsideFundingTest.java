@@ -316,7 +316,7 @@ class OutsideFundingTest {
     void norAnotherOneForAChannelFromBefore() {
         assertNotPublished(paying(new TransactionOutput(
                 ((Live) show(TestStates.funding(7), true)).funded().funding().capacitySat(), FundingScript.scriptPubkey(
-                ((Live) show(TestStates.funding(7), true)).funded().funding().localKey(),
+                        ((Live) show(TestStates.funding(7), true)).funded().funding().localKey(),
                 ((Live) show(TestStates.funding(7), true)).funded().funding().remoteKey()))));
     }
 

@@ -28,7 +28,7 @@ class UnpublishedFundingTest {
     private static Bytes funding(long feeSat) {
         List<TransactionOutput> outputs =
                 List.of(new TransactionOutput(TestStates.CAPACITY_SAT, TestStates.output(1).scriptPubkey()),
-                new TransactionOutput(9_000_000 - TestStates.CAPACITY_SAT - feeSat, TestStates.CLOSE_SCRIPT));
+                        new TransactionOutput(9_000_000 - TestStates.CAPACITY_SAT - feeSat, TestStates.CLOSE_SCRIPT));
         return FakeSigner.sign(Psbt.of(new UnsignedTransaction(2, List.of(), outputs, 0))
                 .spending(TestStates.funding(9), -3, new TransactionOutput(9_000_000, FakeSigner.SCRIPT))
                 .toSign(List.of(0)));

@@ -71,8 +71,7 @@ final class WalletLedger {
     }
 
     /** @param height of its block, 0 while it is in none */
-    record OwnOutput(OutPoint outPoint, TransactionOutput output, WalletKeys.Path path, int height,
-            boolean coinbase) {
+    record OwnOutput(OutPoint outPoint, TransactionOutput output, WalletKeys.Path path, int height, boolean coinbase) {
 
         long amountSat() {
             return output.amountSat();

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
-import lnhub.protocol.channel.CommitmentTable;
-import lnhub.protocol.channel.CommitmentTable.Row;
-import lnhub.protocol.channel.CommitmentTable.Then;
+import lnhub.protocol.channel.scenarios.CommitmentTable;
+import lnhub.protocol.channel.scenarios.CommitmentTable.Row;
+import lnhub.protocol.channel.scenarios.CommitmentTable.Then;
 import lnhub.protocol.transactions.CommitmentFormat;
 
 /**

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import lnhub.actors.chain.Published;
 import lnhub.actors.wallet.MempoolConflicts;
-import lnhub.protocol.channel.TestLedger;
+import lnhub.protocol.channel.kit.TestLedger;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.sweep.MempoolTx;
 import lnhub.protocol.transactions.OutPoint;

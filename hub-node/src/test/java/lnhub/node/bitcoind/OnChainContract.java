@@ -1,6 +1,6 @@
 package lnhub.node.bitcoind;
 
-import lnhub.protocol.channel.OnChainCases;
+import lnhub.protocol.channel.scenarios.OnChainCases;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.EachFormat;
 import org.junit.jupiter.api.Test;

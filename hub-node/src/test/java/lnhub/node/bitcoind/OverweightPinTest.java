@@ -3,8 +3,8 @@ package lnhub.node.bitcoind;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import lnhub.protocol.channel.OverweightPinCases;
-import lnhub.protocol.channel.PinningCases;
+import lnhub.protocol.channel.scenarios.OverweightPinCases;
+import lnhub.protocol.channel.scenarios.PinningCases;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

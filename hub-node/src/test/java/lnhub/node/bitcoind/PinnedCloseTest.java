@@ -1,8 +1,8 @@
 package lnhub.node.bitcoind;
 
 import java.io.IOException;
-import lnhub.protocol.channel.PinnedCloseCases;
-import lnhub.protocol.channel.PinningCases;
+import lnhub.protocol.channel.scenarios.PinnedCloseCases;
+import lnhub.protocol.channel.scenarios.PinningCases;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

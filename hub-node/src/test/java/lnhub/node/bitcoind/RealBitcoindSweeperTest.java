@@ -1,7 +1,7 @@
 package lnhub.node.bitcoind;
 
 import java.io.IOException;
-import lnhub.protocol.channel.SweeperCase;
+import lnhub.protocol.channel.scenarios.SweeperCase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

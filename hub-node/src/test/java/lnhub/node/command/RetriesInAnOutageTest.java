@@ -116,7 +116,7 @@ class RetriesInAnOutageTest {
                 false, null);
         log.tell(new DirectoryLog.StateChanged(new ChannelStateChanges.Change(new ChannelRef(Bytes32.ZEROES),
                 Optional.empty(), new Closed(fundee, new FundingOutput(null, 0, null, null), null, Closed.GIVEN_UP,
-                false, true, Optional.empty()), 1)));
+                        false, true, Optional.empty()), 1)));
         assertTold(DirectoryLog.class, state);
     }
 

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import lnhub.protocol.channel.Channel;
+import lnhub.protocol.channel.fsm.Channel;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Command;

@@ -87,8 +87,7 @@ public final class SyntheticChannel {
 
     /** @param connection sends to the hub, if it is there */
     SyntheticChannel(Commitments commitments, ChannelSigner signer, ShortChannelId place, Payments payments,
-            Habits habits,
-            Consumer<Message> connection) {
+            Habits habits, Consumer<Message> connection) {
         this.commitments = commitments;
         this.signer = signer;
         this.place = place;

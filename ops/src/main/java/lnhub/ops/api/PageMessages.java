@@ -31,7 +31,7 @@ import lnhub.ops.page.LatelyEarned.Earned;
 import lnhub.ops.page.LatelyEarned.Sum;
 import lnhub.ops.page.LiveForwards;
 import lnhub.ops.page.RefusalWords;
-import lnhub.protocol.channel.PendingClaim;
+import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.units.ShortChannelId;
 
 /** What the page shows of the whole node, in its messages. However large the node is, they stay below 150 KB. */

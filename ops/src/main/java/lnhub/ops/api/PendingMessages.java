@@ -25,8 +25,8 @@ import lnhub.ops.lnrpc.PendingHTLC;
 import lnhub.ops.lnrpc.ResolutionOutcome;
 import lnhub.ops.lnrpc.ResolutionType;
 import lnhub.protocol.channel.CurrentCommitments;
-import lnhub.protocol.channel.PendingClaim;
-import lnhub.protocol.channel.Resolution;
+import lnhub.protocol.channel.enforcement.PendingClaim;
+import lnhub.protocol.channel.enforcement.Resolution;
 import lnhub.protocol.units.Bytes;
 
 /** Channels that are not open yet or no more, and the sum over all, in lnd's messages. */

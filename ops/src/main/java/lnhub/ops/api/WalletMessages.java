@@ -25,7 +25,7 @@ import lnhub.ops.walletrpc.ListSweepsResponse;
 import lnhub.ops.walletrpc.ListUnspentRequest;
 import lnhub.ops.walletrpc.PendingSweep;
 import lnhub.ops.walletrpc.PendingSweepsResponse;
-import lnhub.protocol.channel.PendingClaim;
+import lnhub.protocol.channel.enforcement.PendingClaim;
 
 /** The node's money on chain in lnd's messages. */
 final class WalletMessages {

@@ -18,8 +18,8 @@ import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.NodeApi.WalletBalance;
 import lnhub.actors.api.NodeMember;
 import lnhub.ops.page.DatabaseCheck;
-import lnhub.protocol.channel.PendingClaim;
-import lnhub.protocol.channel.PendingClaim.WaitsFor;
+import lnhub.protocol.channel.enforcement.PendingClaim;
+import lnhub.protocol.channel.enforcement.PendingClaim.WaitsFor;
 
 /** Asks the node at each scrape. What takes longer than a look is as it was at the scrape before. */
 final class NodeCollector implements MultiCollector {

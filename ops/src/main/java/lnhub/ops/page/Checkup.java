@@ -13,7 +13,7 @@ import lnhub.actors.api.NodeApi.NodeInfo;
 import lnhub.actors.api.NodeApi.PendingChannel;
 import lnhub.actors.api.NodeApi.WalletBalance;
 import lnhub.actors.api.NodeMember;
-import lnhub.protocol.channel.PendingClaim;
+import lnhub.protocol.channel.enforcement.PendingClaim;
 
 /** Whether everything is well, and if not, what somebody should do about it. */
 public final class Checkup {

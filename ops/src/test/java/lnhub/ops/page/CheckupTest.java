@@ -12,7 +12,7 @@ import lnhub.actors.api.NodeMember;
 import lnhub.actors.api.NodeMember.State;
 import lnhub.ops.FakeFigures;
 import lnhub.ops.FakeNode;
-import lnhub.protocol.channel.PendingClaim;
+import lnhub.protocol.channel.enforcement.PendingClaim;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,7 +3,7 @@ package lnhub.persistence.tables;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import lnhub.protocol.channel.Resolution;
+import lnhub.protocol.channel.enforcement.Resolution;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 

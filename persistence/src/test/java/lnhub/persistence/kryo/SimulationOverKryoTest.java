@@ -13,7 +13,7 @@ import lnhub.protocol.channel.Debts;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Live;
-import lnhub.protocol.channel.StoredSimulation;
+import lnhub.protocol.channel.simulation.StoredSimulation;
 import org.junit.jupiter.api.Test;
 
 /** The channels of the simulation live on what Kryo has written and read: every record, and a state per recovery. */

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.ChannelClosings.Closing;
 import lnhub.persistence.tables.ChannelPolicies.Policy;
-import lnhub.protocol.channel.Resolution;
+import lnhub.protocol.channel.enforcement.Resolution;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;

@@ -8,10 +8,10 @@ import java.util.List;
  * Which offers of one incoming channel this channel has answered for good: every id below {@code floor}, and
  * {@code ids} above it. An offer that comes late or twice is known by it and never becomes a second HTLC.
  * The incoming channel raises the floor with each offer to the lowest id it may still offer to anybody, so the list
- * stays as short as the offers under way; after the last one it is asked, see {@link Floors}.
+ * stays as short as the offers under way; after the last one it is asked, see {@code Floors}.
  */
 public record AnsweredOffers(long floor, List<Long> ids) {
-    static final AnsweredOffers NONE = new AnsweredOffers(0, List.of());
+    public static final AnsweredOffers NONE = new AnsweredOffers(0, List.of());
 
     boolean contains(long id) {
         return id < floor || ids.contains(id);

@@ -43,16 +43,11 @@ import lnhub.protocol.claims.FundingSpend;
  * Closed             Restored                 DataLost
  * </pre>
  *
- * {@link #decide} has no effect of its own; {@link #apply} is total, does no cryptography and cannot fail on an event
- * that {@code decide} gave in this state.
+ * {@link #apply} is total, does no cryptography and cannot fail on an event that was decided in this state.
  */
 public sealed interface ChannelState permits Unfunded, Live, Closed {
-
     /** The state of a channel about which nothing has been recorded. */
     ChannelState NEW = new Unfunded();
-
-    /** Use {@link Channel#decide}: it turns a peer's violations into decisions. */
-    Decision decide(Command command, Link link, Context context);
 
     ChannelState apply(Event event);
 

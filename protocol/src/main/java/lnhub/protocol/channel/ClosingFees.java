@@ -1,6 +1,8 @@
 package lnhub.protocol.channel;
 
+import java.util.Optional;
 import java.util.regex.Pattern;
+import lnhub.protocol.units.Bytes;
 
 /**
  * How far the closing fee is negotiated, in satoshi. A reconnection begins again, but what the peer has refused is
@@ -17,8 +19,8 @@ import java.util.regex.Pattern;
  * @param early the peer's shutdown on this connection, before anything is negotiated
  */
 public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int refusedAt, int cuts, int ticks,
-        int addresses, EarlyShutdown early) {
-    static final ClosingFees NONE = new ClosingFees(-1, -1, 0, 0, 0, 0, 0);
+        int addresses, Early early) {
+    public static final ClosingFees NONE = new ClosingFees(-1, -1, 0, 0, 0, 0, 0);
 
     /** One may come right after the proposal: two are a silence. */
     private static final int TICKS_FOR_AN_ANSWER = 2;
@@ -30,12 +32,27 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int re
     private static final int REMEMBERED_BLOCKS = 6;
     private static final Pattern SATOSHI = Pattern.compile("\\b(\\d{1,15}) ?sat");
 
-    private ClosingFees(long sentSat, long receivedSat, long wantedSat, int refusedAt, int cuts, int ticks,
-            int addresses) {
-        this(sentSat, receivedSat, wantedSat, refusedAt, cuts, ticks, addresses, EarlyShutdown.NONE);
+    /**
+     * An answer to our shutdown that does not count yet, because the peer may still repeat HTLCs behind it.
+     *
+     * @param possible whether the answer may have been lost with an earlier connection
+     * @param script of the answer that waits
+     * @param ticked whether a tick has found it waiting
+     */
+    public record Early(boolean possible, Optional<Bytes> script, boolean ticked) {
+        public static final Early NONE = new Early(false, Optional.empty(), false);
+
+        public Link in(Link link) {
+            return link.with(link.closingFees().with(this));
+        }
     }
 
-    ClosingFees with(EarlyShutdown early) {
+    private ClosingFees(long sentSat, long receivedSat, long wantedSat, int refusedAt, int cuts, int ticks,
+            int addresses) {
+        this(sentSat, receivedSat, wantedSat, refusedAt, cuts, ticks, addresses, Early.NONE);
+    }
+
+    ClosingFees with(Early early) {
         return new ClosingFees(sentSat, receivedSat, wantedSat, refusedAt, cuts, ticks, addresses, early);
     }
 
@@ -49,34 +66,34 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int re
     }
 
     /** The peer names a new address: what was proposed paid to another one. */
-    ClosingFees anew() {
+    public ClosingFees anew() {
         return new ClosingFees(-1, -1, wantedSat, refusedAt, cuts, ticks, addresses + 1);
     }
 
     /** Whether too many connections have ended over our proposals for another one now. */
-    boolean isPausing() {
+    public boolean isPausing() {
         return sentSat < 0 && ticks > 0;
     }
 
-    ClosingFees sending(long feeSat) {
+    public ClosingFees sending(long feeSat) {
         return new ClosingFees(feeSat, receivedSat, wantedSat, refusedAt, cuts, TICKS_FOR_AN_ANSWER, addresses);
     }
 
-    ClosingFees receiving(long feeSat) {
+    public ClosingFees receiving(long feeSat) {
         return new ClosingFees(sentSat, feeSat, wantedSat, refusedAt, cuts, ticks, addresses);
     }
 
     /** Once a mutual close was agreed: whether over this connection, so that the peer knows. */
-    boolean isAgreedHere() {
+    public boolean isAgreedHere() {
         return sentSat >= 0 && sentSat == receivedSat;
     }
 
-    ClosingFees ticking() {
+    public ClosingFees ticking() {
         return new ClosingFees(sentSat, receivedSat, wantedSat, refusedAt, cuts, Math.max(0, ticks - 1), addresses);
     }
 
     /** The peer warns of our last proposal. Most say what would do: then it is that, else twice as much. */
-    ClosingFees refused(String text, int height) {
+    public ClosingFees refused(String text, int height) {
         if (sentSat < 0) {
             return this;
         }
@@ -87,16 +104,16 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int re
     }
 
     /** A fundee takes whatever it is offered, also the fee of a spike that is over. One that lasts it names again. */
-    long stillWantedSat(int height) {
+    public long stillWantedSat(int height) {
         return height - refusedAt < REMEMBERED_BLOCKS ? wantedSat : 0;
     }
 
-    long afterSilenceSat() {
+    public long afterSilenceSat() {
         return receivedSat >= 0 && receivedSat < sentSat ? sentSat : 2 * sentSat;
     }
 
     /** Whether the peer comes towards us: its first fee is no reason to think otherwise. */
-    boolean isMetBy(long feeSat) {
+    public boolean isMetBy(long feeSat) {
         return receivedSat < 0
                 || Math.abs(feeSat - sentSat) + feeSat / LEAST_MOVE <= Math.abs(receivedSat - sentSat);
     }
@@ -105,7 +122,7 @@ public record ClosingFees(long sentSat, long receivedSat, long wantedSat, int re
      * Our next proposal to a peer that wants {@code feeSat} (BOLT 2: strictly between, "even if only by a single
      * satoshi"). A peer that moves can come all the way; to one that does not we go, by no more than a factor of two.
      */
-    long towards(long feeSat) {
+    public long towards(long feeSat) {
         return isMetBy(feeSat) ? sentSat + Long.signum(feeSat - sentSat)
                 : Math.clamp(feeSat, sentSat / 2, 2 * sentSat);
     }

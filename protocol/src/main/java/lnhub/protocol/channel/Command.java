@@ -251,7 +251,7 @@ public sealed interface Command {
     record SettleAcked(Origin origin) implements Command {
     }
 
-    /** That channel remembers many of our offers, see {@link Floors}. */
+    /** That channel remembers many of our offers, see {@code Floors}. */
     record FloorAsked(ChannelRef outgoing) implements Command {
     }
 

@@ -43,7 +43,7 @@ public record Debts(Map<Origin, Settlement> upstream, Map<ChannelRef, AnsweredOf
         return new Debts(upstream, Collections.unmodifiableMap(next), history, revoked);
     }
 
-    boolean hasAnswered(Origin origin) {
+    public boolean hasAnswered(Origin origin) {
         return origin instanceof Origin.Forwarded forwarded
                 && answered.getOrDefault(forwarded.incoming(), AnsweredOffers.NONE).contains(forwarded.htlcId());
     }
@@ -65,7 +65,7 @@ public record Debts(Map<Origin, Settlement> upstream, Map<ChannelRef, AnsweredOf
     }
 
     /** Whether no HTLC of the peer's is taken on until the tables have caught up. */
-    boolean isFull() {
+    public boolean isFull() {
         return revoked.isFull() || history.size() >= MAX_HISTORY;
     }
 

@@ -65,4 +65,20 @@ public sealed interface Decision {
         }
         return after;
     }
+
+    /** The decision with more effects, run first. */
+    static Decision then(Decision decision, Effect.Unbinding... first) {
+        return switch (decision) {
+            case Decision.Recorded recorded -> {
+                List<Effect> effects = new ArrayList<>(List.of(first));
+                effects.addAll(recorded.effects());
+                yield new Decision.Recorded(recorded.link(), recorded.events(), effects);
+            }
+            case Decision.Unrecorded unrecorded -> {
+                List<Effect.Unbinding> effects = new ArrayList<>(List.of(first));
+                effects.addAll(unrecorded.effects());
+                yield new Decision.Unrecorded(unrecorded.link(), effects);
+            }
+        };
+    }
 }

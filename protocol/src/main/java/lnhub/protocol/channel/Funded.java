@@ -1,10 +1,13 @@
 package lnhub.protocol.channel;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
+import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
@@ -25,7 +28,7 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
         Optional<Bytes> localShutdown, Optional<Bytes> remoteShutdown, int openedAtHeight,
         OptionalInt highestClosingPerKw, OptionalInt chosenClosingPerKw, Optional<Boolean> localShutdownFirst) {
     /** So many blocks deep a block's reward can be spent (Bitcoin's consensus rules). */
-    static final int COINBASE_MATURITY = 100;
+    public static final int COINBASE_MATURITY = 100;
     /** What is so deep is taken to stay. */
     private static final int REORGANISED_BLOCKS = 6;
 
@@ -74,7 +77,7 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
         return funding().shortChannelId();
     }
 
-    Funded with(Commitments commitments) {
+    public Funded with(Commitments commitments) {
         return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, remoteShutdown, openedAtHeight,
                 highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
     }
@@ -83,18 +86,24 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
         return with(commitments.withoutOnions()).with(debts.shown());
     }
 
-    Funded with(Debts debts) {
+    /** The peer's HTLCs that pay this node, and that their invoice has not answered. */
+    public List<Htlc.Received> awaitingPayee() {
+        return commitments.received().htlcs().stream().filter(htlc -> htlc.isUndecided()
+                && htlc.assignment().orElse(null) instanceof Assignment.ToPayee).toList();
+    }
+
+    public Funded with(Debts debts) {
         return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, remoteShutdown, openedAtHeight,
                 highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
     }
 
     /** Our funding transaction while it is not deep: not yet, or after a reorganisation not any more. */
-    Optional<Bytes> missingTx(Link link) {
+    public Optional<Bytes> missingTx(Link link) {
         return fundingTx().filter(tx -> shortChannelId().isEmpty() || link.chain().unfunded());
     }
 
     /** Nobody else may have it: a mempool can lose what a block has given back. */
-    Effect.Unbinding[] publishMissing(Link link) {
+    public Effect.Unbinding[] publishMissing(Link link) {
         return missingTx(link).map(Effect.PublishAgain::new).stream().toArray(Effect.Unbinding[]::new);
     }
 
@@ -112,17 +121,17 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
                 openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
     }
 
-    Funded announced(Event.AnnouncementSigned half) {
+    public Funded announced(Event.AnnouncementSigned half) {
         return with(commitments.with(
                 funding().announced(new Funding.Announcement(half.nodeSignature(), half.bitcoinSignature()))));
     }
 
-    Funded shutdownDecided(Event.ShutdownDecided decided) {
+    public Funded shutdownDecided(Event.ShutdownDecided decided) {
         return new Funded(commitments, debts, remoteReady, remoteAlias, Optional.of(decided.script()), remoteShutdown,
                 openedAtHeight, decided.highestPerKw(), decided.chosenPerKw(), localShutdownFirst);
     }
 
-    Funded shutdownReceived(Bytes script) {
+    public Funded shutdownReceived(Bytes script) {
         return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, Optional.of(script),
                 openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
     }
@@ -146,12 +155,12 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
     }
 
     /** Whether it is a zero-conf channel whose funding is not deep yet. */
-    boolean isOnTrust() {
+    public boolean isOnTrust() {
         return params().zeroConf() && shortChannelId().isEmpty();
     }
 
     /** The same, and the funding is the peer's. Our own is never given up: it may confirm at any time. */
-    boolean trustsFunder() {
+    public boolean trustsFunder() {
         return isOnTrust() && !params().funder();
     }
 
@@ -162,7 +171,7 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
     }
 
     /** How long a funding may take to get deep. Where something was pushed to us, also one that is a reward. */
-    int awaitedDepth() {
+    public int awaitedDepth() {
         return Math.max(params().minimumDepth(), commitments.localMsat() == 0 ? 0 : COINBASE_MATURITY);
     }
 
@@ -172,11 +181,11 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
     }
 
     /** No mutual close is signed before this holds. Only an HTLC of ours that is proposed already can follow. */
-    boolean maySignClose() {
+    public boolean maySignClose() {
         return localShutdown.isPresent() && remoteShutdown.isPresent() && !commitments.hasHtlcs();
     }
 
-    boolean isShuttingDown() {
+    public boolean isShuttingDown() {
         return localShutdown.isPresent() || remoteShutdown.isPresent();
     }
 }

@@ -34,7 +34,7 @@ public record FundeeTerms(int toSelfDelay, long reserveSat, long maxHtlcValueInF
         long leastReserveSat = Math.max(policy.dustLimitSat(), peerDustLimitSat);
         return outside("the delay in blocks", toSelfDelay, 1, policy.maxToSelfDelay())
                 .or(() -> outside("the reserve in satoshi", reserveSat, leastReserveSat, fundingSat / 5))
-                .or(() -> outside("the number of HTLCs", maxAcceptedHtlcs, 1, Opening.MAX_ACCEPTED_HTLCS))
+                .or(() -> outside("the number of HTLCs", maxAcceptedHtlcs, 1, ChannelPolicy.MAX_ACCEPTED_HTLCS))
                 .or(() -> outside("the smallest HTLC in millisatoshi", htlcMinimumMsat, 1, fundingSat * 10))
                 .or(() -> outside("what may be in HTLCs, in millisatoshi", maxHtlcValueInFlightMsat,
                         Math.max(htlcMinimumMsat, policy.htlcMinimumMsat()), fundingSat * 1000))
@@ -48,7 +48,7 @@ public record FundeeTerms(int toSelfDelay, long reserveSat, long maxHtlcValueInF
                 : Optional.of(what + " must be " + smallest + " to " + largest + ", and is " + value);
     }
 
-    SideParams in(SideParams usual, long fundingSat) {
+    public SideParams in(SideParams usual, long fundingSat) {
         long slots = Math.min(usual.maxAcceptedHtlcs(), Math.max(FEWEST_SLOTS, fundingSat / SAT_PER_SLOT));
         return new SideParams(usual.basepoints(), usual.dustLimitSat(),
                 either(maxHtlcValueInFlightMsat, usual.maxHtlcValueInFlightMsat()),
@@ -57,7 +57,7 @@ public record FundeeTerms(int toSelfDelay, long reserveSat, long maxHtlcValueInF
                 (int) either(maxAcceptedHtlcs, slots), usual.upfrontShutdownScript());
     }
 
-    int minimumDepth(ChannelPolicy policy) {
+    public int minimumDepth(ChannelPolicy policy) {
         return (int) either(minimumDepth, policy.minimumDepth());
     }
 

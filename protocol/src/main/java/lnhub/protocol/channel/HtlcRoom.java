@@ -29,15 +29,15 @@ public record HtlcRoom(int carried, int heard) {
     }
 
     /** @param link with what is asked about, unless the state has it */
-    boolean carries(Live state, Link link) {
+    public boolean carries(Live state, Link link) {
         return held(state, link) <= carried;
     }
 
-    boolean isFull(Live state, Link link) {
+    public boolean isFull(Live state, Link link) {
         return held(state, link) >= carried;
     }
 
-    boolean hears(Live state, Link link) {
+    public boolean hears(Live state, Link link) {
         return held(state, link) <= heard;
     }
 }

@@ -43,7 +43,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
      * has sent channel_ready instead and waits for ours. RESUMED: messages may flow, but the peer has signed none since
      * its channel_reestablish. UP: messages flow. TROUBLED: the peer has given the channel up until the next
      * connection, and this one is left to the others. UNPROVEN: as RESUMED, but the peer may have given the channel up
-     * for good, see {@link TemporaryErrors#mayBeBorked}.
+     * for good, see {@code TemporaryErrors.mayBeBorked}.
      */
     public enum Phase { DOWN, SYNCING, READY_FIRST, RESUMED, UP, TROUBLED, UNPROVEN }
 
@@ -54,7 +54,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     public enum Signing { NONE, GATHERING, NOW, UNOPPOSED }
 
     /**
-     * NOT: we do not close, or have said so. SOON: when the peer can take it, see {@link ShuttingDown}. LAST: when no
+     * NOT: we do not close, or have said so. SOON: when the peer can take it, see {@code ShuttingDown}. LAST: when no
      * HTLC is left, since the peer has refused it before.
      */
     public enum ShutdownDue { NOT, SOON, LAST }
@@ -63,17 +63,20 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
             ShutdownDue.NOT, Acks.NONE, Optional.empty(), ClosingFees.NONE, VolatileChainState.UNKNOWN, Optional.empty(),
             Patience.NEW);
 
+    /** A peer's slip or a race is over after a reconnection or two. */
+    private static final int MOST_REFUSALS = 5;
+
     public boolean isUp() {
         return phase == Phase.RESUMED || phase == Phase.UP || phase == Phase.UNPROVEN;
     }
 
     /** What the peer has shown since the channel was read. Never LOST: that is in the state, see {@link Live#trust}. */
-    StateTrust trust() {
+    public StateTrust trust() {
         return acks.trust();
     }
 
     /** Whether the peer may hold the secret of the commitment that we take for our latest. */
-    boolean mayBeRevoked() {
+    public boolean mayBeRevoked() {
         return !isUp() && acks.trust() != StateTrust.SIGNED;
     }
 
@@ -87,22 +90,52 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     }
 
     /** Whether there is a connection over which this channel is not spoken of, unless the peer begins. */
-    boolean isSilent() {
+    public boolean isSilent() {
         return phase == Phase.DOWN && features.isPresent();
     }
 
     /** Whether both sides have offered it on this connection. */
-    boolean has(int feature) {
+    public boolean has(int feature) {
         return features.isPresent() && features.get().others().supports(feature);
     }
 
-    boolean hasProposals() {
+    public boolean hasProposals() {
         return !proposed.isEmpty() || !received.isEmpty();
     }
 
+    /** Whether we may have paid for it: it was forwarded, an interceptor holds it, or its preimage is known. */
     @Override
     public boolean isTakenOn(Htlc.Received htlc) {
-        return Holding.isTakenOn(htlc, this);
+        return htlc.assignment().isPresent() || htlc.preimage().isPresent() || isHeld(htlc);
+    }
+
+    /**
+     * What a peer has signed, and its shutdown, it repeats at every connection. To refuse it each time would cut the
+     * peer off for ever, with all its channels: rather this one is closed.
+     */
+    public boolean isRefusedForEver() {
+        return patience.refusal().filter(refusal -> refusal.times() >= MOST_REFUSALS).isPresent();
+    }
+
+    /** Whether the last that the peer has said were numbers that are too old. */
+    public boolean wasBehind() {
+        return oldNumbers().isPresent();
+    }
+
+    /** The same, and no other connection has begun since: they may have stalled on one that is long over. */
+    public boolean wasJustBehind() {
+        return wasBehind() && patience.refusal().orElseThrow().recent();
+    }
+
+    /** How they were refused. Errors that follow count as repetitions of that, so that it is not forgotten. */
+    Optional<String> oldNumbers() {
+        return patience.refusal().map(Patience.Refusal::reason)
+                .filter(ReestablishNumbers.PeerIsBehind::isReason);
+    }
+
+    public boolean isHeld(Htlc.Received htlc) {
+        return htlc.isCommitted() && htlc.assignment().isEmpty() && htlc.settlement().isEmpty()
+                && !isRemoving(htlc.id());
     }
 
     @Override
@@ -116,12 +149,12 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     }
 
     /** Whether a removal of this HTLC of the peer's is proposed. */
-    boolean isRemoving(long htlcId) {
+    public boolean isRemoving(long htlcId) {
         return removes(proposed, htlcId);
     }
 
     /** Whether the peer has proposed to remove this HTLC of ours. */
-    boolean isRemovedByPeer(long htlcId) {
+    public boolean isRemovedByPeer(long htlcId) {
         return removes(received, htlcId);
     }
 
@@ -135,60 +168,60 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     }
 
     /** What survives a disconnection: acknowledgements do not belong to the connection. */
-    Link disconnected() {
+    public Link disconnected() {
         return new Link(Phase.DOWN, Optional.empty(), List.of(), List.of(), Signing.NONE, ShutdownDue.NOT, acks,
                 Optional.empty(), closingFees, chain, Optional.empty(), patience);
     }
 
-    Link connected(Phase phase, Command.PeerFeatures features) {
+    public Link connected(Phase phase, Command.PeerFeatures features) {
         return new Link(phase, Optional.of(features), List.of(), List.of(), Signing.NONE, ShutdownDue.NOT,
                 phase == Phase.UP ? acks.assured(StateTrust.SIGNED) : acks.overANewConnection(), Optional.empty(),
                 closingFees.connected(), chain, Optional.empty(), patience.overANewConnection());
     }
 
-    Link resumed(Phase phase) {
+    public Link resumed(Phase phase) {
         return new Link(phase, features, proposed, received, signing, shutdown,
                 acks.assured(StateTrust.REESTABLISHED), negotiation, closingFees, chain, half, patience);
     }
 
     /** The peer sends channel_ready first, and channel_reestablish only once it has ours. */
-    Link readyFirst() {
+    public Link readyFirst() {
         return new Link(Phase.READY_FIRST, features, proposed, received, signing, shutdown, acks, negotiation,
                 closingFees, chain, half, patience);
     }
 
     /** Without its unknown records, which a stranger can make a hundred kilobytes. */
-    Link keeping(AnnouncementSignatures half) {
+    public Link keeping(AnnouncementSignatures half) {
         return withHalf(Optional.of(new AnnouncementSignatures(half.channelId(), half.shortChannelId(),
                 half.nodeSignature(), half.bitcoinSignature(), TlvStream.EMPTY)));
     }
 
-    Link forgettingHalf() {
+    public Link forgettingHalf() {
         return withHalf(Optional.empty());
     }
 
     /** @param reason why updates of the peer's are refused */
-    Link refusing(String reason, long steadyMs) {
+    public Link refusing(String reason, long steadyMs) {
         return with(patience.refusing(reason, steadyMs));
     }
 
     /** After an error of the peer's. */
-    Link toldOf(String error, long steadyMs) {
-        return refusing(Reestablish.oldNumbers(this).orElse(Patience.PEERS_ERROR + error), steadyMs);
+    public Link toldOf(String error, long steadyMs) {
+        return refusing(oldNumbers().orElse(Patience.PEERS_ERROR + error), steadyMs);
     }
 
     /** The peer's channel_reestablish does not fit: it may hold HTLCs of which we know nothing. */
-    Link contradicted() {
+    public Link contradicted() {
         return with(acks.contradicted());
     }
 
     /** The peer has signed what we take. */
-    Link accepting() {
+    public Link accepting() {
         return new Link(Phase.UP, features, proposed, received, signing, shutdown, acks.assured(StateTrust.SIGNED),
                 negotiation, closingFees, chain, half, patience.accepting());
     }
 
-    Link awaiting(Optional<Patience.Awaited> answer) {
+    public Link awaiting(Optional<Patience.Awaited> answer) {
         return with(patience.awaiting(answer));
     }
 
@@ -196,7 +229,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return patience.answer();
     }
 
-    Link with(Patience patience) {
+    public Link with(Patience patience) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
                 chain, half, patience);
     }
@@ -206,22 +239,22 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
                 chain, half, patience);
     }
 
-    Link proposing(Update update) {
+    public Link proposing(Update update) {
         return new Link(phase, features, append(proposed, update), received, signing, shutdown, acks, negotiation,
                 closingFees, chain, half, patience);
     }
 
-    Link receiving(Update update) {
+    public Link receiving(Update update) {
         return receiving(append(received, update));
     }
 
-    Link receiving(List<Update> received) {
+    public Link receiving(List<Update> received) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
                 chain, half, patience);
     }
 
     /** After our commitment_signed: nothing of ours is unsigned. */
-    Link signed() {
+    public Link signed() {
         boolean fee = proposed.stream().anyMatch(Update.Fee.class::isInstance);
         return new Link(phase, features, List.of(), received, Signing.NONE, shutdown, acks, negotiation, closingFees,
                 chain, half, fee ? patience.withoutObjection() : patience);
@@ -236,37 +269,37 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     }
 
     /** With a lower fee rate proposed, which is signed unless the peer objects. */
-    Link lowering(long nowMs) {
+    public Link lowering(long nowMs) {
         return signing(Signing.UNOPPOSED).with(patience.loweringFee(nowMs));
     }
 
-    Link signing(Signing signing) {
+    public Link signing(Signing signing) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
                 chain, half, patience);
     }
 
-    Link shutdown(ShutdownDue shutdown) {
+    public Link shutdown(ShutdownDue shutdown) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
                 chain, half, patience);
     }
 
-    Link with(Acks acks) {
+    public Link with(Acks acks) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
                 chain, half, patience);
     }
 
-    Link with(Optional<OpeningTerms> negotiation) {
+    public Link with(Optional<OpeningTerms> negotiation) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
                 chain, half, patience);
     }
 
-    Link with(ClosingFees fees) {
+    public Link with(ClosingFees fees) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, fees,
                 chain, half, patience);
     }
 
     /** What a command of the chain's says of how far it has been told. */
-    Link following(Command command) {
+    public Link following(Command command) {
         return switch (command) {
             case Command.CaughtUp caughtUp -> at(caughtUp.height());
             case Command.NewBlock block when chainHeight().isPresent() -> at(block.height());
@@ -284,7 +317,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
         return with(chain.unfunded(unfunded));
     }
 
-    OptionalInt chainHeight() {
+    public OptionalInt chainHeight() {
         return chain.height();
     }
 
@@ -294,7 +327,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
      *
      * @param askedAt the height of who asks, whose process may be further on than this one
      */
-    boolean knowsAllBlocks(int askedAt, Context context) {
+    public boolean knowsAllBlocks(int askedAt, Context context) {
         return chainHeight().orElse(-1) >= Math.max(askedAt, context.heightForDeadlines());
     }
 
@@ -303,60 +336,60 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     }
 
     /** What takes the place of another has waited as long: a peer has as many commitments as it has revoked. */
-    Link seeing(VolatileChainState.Seen spend) {
+    public Link seeing(VolatileChainState.Seen spend) {
         int since = chain.spend().orElse(spend).height();
         return with(chain.with(Optional.of(new VolatileChainState.Seen(spend.transaction(), since))));
     }
 
-    Link expiring(Origin origin, int height) {
+    public Link expiring(Origin origin, int height) {
         Map<Origin, Integer> more = new HashMap<>(chain.expiring());
         more.merge(origin, height, Math::min);
         return with(chain.with(more));
     }
 
-    Link hastened(Command.Hasten haste) {
+    public Link hastened(Command.Hasten haste) {
         return with(chain.with(haste));
     }
 
-    Link with(VolatileChainState chain) {
+    public Link with(VolatileChainState chain) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
                 chain, half, patience);
     }
 
-    Link taking(long htlcId) {
+    public Link taking(long htlcId) {
         return with(new Acks(plus(acks.taken(), Set.of(htlcId)), acks.paid(), acks.stored(), acks.floors(),
                 acks.revokedStored(), acks.trust()));
     }
 
-    Link keepingTaken(Set<Long> live) {
+    public Link keepingTaken(Set<Long> live) {
         Set<Long> kept = new HashSet<>(acks.taken());
         kept.retainAll(live);
         return with(new Acks(kept, acks.paid(), acks.stored(), acks.floors(), acks.revokedStored(), acks.trust()));
     }
 
-    Link paying(Origin origin) {
+    public Link paying(Origin origin) {
         return with(new Acks(acks.taken(), plus(acks.paid(), Set.of(origin)), acks.stored(), acks.floors(),
                 acks.revokedStored(), acks.trust()));
     }
 
-    Link storing(List<Long> htlcIds) {
+    public Link storing(List<Long> htlcIds) {
         return with(new Acks(acks.taken(), acks.paid(), plus(acks.stored(), htlcIds), acks.floors(),
                 acks.revokedStored(), acks.trust()));
     }
 
-    Link storingRevoked(long upTo) {
+    public Link storingRevoked(long upTo) {
         return with(new Acks(acks.taken(), acks.paid(), acks.stored(), acks.floors(), Math.max(upTo,
                 acks.revokedStored()), acks.trust()));
     }
 
     /** After the acknowledgements went into the journal with some event. */
-    Link acksRecorded(List<Origin> recorded) {
+    public Link acksRecorded(List<Origin> recorded) {
         Set<Origin> left = new HashSet<>(acks.paid());
         recorded.forEach(left::remove);
         return with(new Acks(acks.taken(), left, Set.of(), acks.floors(), acks.revokedStored(), acks.trust()));
     }
 
-    Link raisingFloor(ChannelRef incoming, long floor) {
+    public Link raisingFloor(ChannelRef incoming, long floor) {
         if (acks.floors().getOrDefault(incoming, -1L) >= floor) {
             return this;
         }

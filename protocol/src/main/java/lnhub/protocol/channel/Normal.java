@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
@@ -15,29 +14,14 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Stage;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.limits.ChannelPolicy;
-import lnhub.protocol.channel.limits.FeeExposure;
-import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.claims.RevokedHtlc;
-import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.wire.AnnouncementSignatures;
-import lnhub.protocol.wire.ChannelMessage;
-import lnhub.protocol.wire.ChannelReady;
-import lnhub.protocol.wire.ChannelTlvs;
-import lnhub.protocol.wire.ClosingSigned;
-import lnhub.protocol.wire.CommitmentSigned;
-import lnhub.protocol.wire.RevokeAndAck;
-import lnhub.protocol.wire.Shutdown;
-import lnhub.protocol.wire.UpdateMessage;
 
 /**
  * The channel carries HTLCs (BOLT 2, "Normal Operation"). It stays so while shutdowns are exchanged, until no HTLC is
  * left.
  */
 public record Normal(Funded funded) implements Live {
-    private static final String FORGOTTEN = "a block has a close whose negotiation we do not know: data is lost";
-
     @Override
     public Live with(Funded funded) {
         return new Normal(funded);
@@ -52,88 +36,20 @@ public record Normal(Funded funded) implements Live {
         return true;
     }
 
-    @Override
-    public Decision decide(Command command, Link link, Context context) {
-        if (command instanceof Command.OutputSpentUnconfirmed seen
-                && isClose(seen.output(), seen.transaction(), context)) {
-            Decision agreed = new NegotiatingClose(funded).decide(seen, link, context);
-            return hasForgotten(link) ? agreed : Decision.recorded(link, new Event.NegotiationStarted()).and(agreed);
-        }
-        if (command instanceof Command.OutputSpent spent && hasForgotten(link)
-                && isClose(spent.output(), spent.transaction(), context)) {
-            return Decision.recorded(link, new Event.DataLost(FORGOTTEN))
-                    .and(new DataLost(funded, FORGOTTEN).decide(spent, link, context));
-        }
-        Decision decision = withAlias(command, Live.super.decide(command, link, context));
-        if (decision.link().trust().isMatchedByPeer() && !link.trust().isMatchedByPeer()) {
-            return UnilateralClose.longExpired(funded, link, context)
-                    .map(why -> UnilateralClose.fail(this, link, context, why)).orElse(decision);
-        }
-        if (!(command instanceof Command.PayDebts)) {
-            return decision;
-        }
-        Optional<String> due = UnilateralClose.cannotWait(funded, link, context);
-        if (due.isPresent()) {
-            return UnilateralClose.fail(this, link, context, due.get());
-        }
-        Decision asked = decision.and(Holding.askAgain(this, decision.link(), context));
-        Decision waited = asked.and(CommitmentDance.waited(this, asked.link(), context));
-        return EarlyShutdown.afterTick(this, followFeerate(waited, context), context);
-    }
-
-    /**
-     * When option_scid_alias is first negotiated for an open private channel, lnd sends its alias once, perhaps before
-     * channel_reestablish, and no longer forwards by the real id. Only the first is taken, which bounds the writes.
-     */
-    private Decision withAlias(Command command, Decision decision) {
-        if (command instanceof Command.FromPeer(ChannelReady ready) && funded.remoteAlias().isEmpty()
-                && !funded.params().announced() && decision.link().phase() != Link.Phase.DOWN) {
-            return ChannelTlvs.alias(ready.tlvs()).map(alias ->
-                    decision.and(Decision.recorded(decision.link(), new Event.AliasReceived(alias)))).orElse(decision);
-        }
-        return decision;
-    }
-
-    private boolean isClose(OutPoint output, Bytes transaction, Context context) {
-        return funded.maySignClose() && new NegotiatingClose(funded)
-                .isAgreed(new Command.OutputSpentUnconfirmed(output, transaction), context);
-    }
-
-    /**
-     * What a close means, since none is signed in this state: the database has lost the negotiation, and perhaps an
-     * HTLC or a revocation before it. But not once the peer's numbers have fitted: with a last commitment he can bring
-     * a negotiation back here, and would choose that we cannot close by force.
-     */
-    private static boolean hasForgotten(Link link) {
-        return !link.trust().isMatchedByPeer();
-    }
-
-    /** Estimates come a moment after their block, a channel that sleeps hears of none, nor does a phone. */
-    private Decision followFeerate(Decision decision, Context context) {
-        return CommitmentFeerate.due(this, context)
-                .map(change -> decision.and(changeFeerate(change, decision.link(), context))).orElse(decision);
-    }
-
-    @Override
-    public Decision decideHere(Command command, Link link, Context context) {
-        return switch (command) {
-            case Command.Sign sign -> CommitmentDance.sign(this, link, context);
-            case Command.OfferTaken taken -> Forwarding.taken(this, link, taken);
-            case Command.OfferRefused refused -> Forwarding.refused(this, link, refused, context);
-            case Command.ResumeHeld resume -> Holding.resume(this, link, resume, context);
-            case Command.ChangeFeerate change -> changeFeerate(change, link, context);
-            case Command.Close close -> ShuttingDown.close(this, close, link);
-            case Command.NewBlock block -> Channel.then(Announcing.ifDeep(this, link, block.height(), context),
-                    funded.publishMissing(link));
-            case Command.FundingUnconfirmed gone -> Decision.of(link, funded.publishMissing(link));
-            case Command.FromPeer message -> fromPeer(message.message(), link, context);
-            default -> ignore(command, link);
-        };
-    }
-
     /** Whether a block at this height means nothing to it, fee rates apart: no HTLC waits, no announcement is due. */
     boolean isAtRest(int height, ChannelPolicy policy) {
-        return funded.commitments().isQuiet() && !funded.isShuttingDown() && Announcing.isOver(this, height, policy);
+        return funded.commitments().isQuiet() && !funded.isShuttingDown() && isAnnouncingOver(height, policy);
+    }
+
+    /** Whether the funding has been deep enough for longer than one block, and the peer has done its part. */
+    private boolean isAnnouncingOver(int height, ChannelPolicy policy) {
+        return depth(height) > policy.announceDepth()
+                && (funded.funding().remoteAnnouncement().isPresent() || !funded.params().announced());
+    }
+
+    /** The funding's confirmations when the tip is at this height. */
+    public int depth(int height) {
+        return funded.shortChannelId().map(id -> height - id.blockHeight() + 1).orElse(0);
     }
 
     /**
@@ -147,72 +63,6 @@ public record Normal(Funded funded) implements Live {
                 && link.acks().paid().containsAll(debts.upstream().keySet())
                 && link.acks().stored().containsAll(debts.history().keySet())
                 && debts.revoked().chunks(link.acks().revokedStored()).isEmpty();
-    }
-
-    private Decision fromPeer(ChannelMessage message, Link link, Context context) {
-        return switch (message) {
-            case UpdateMessage update -> PeerUpdates.receive(this, link, update, context);
-            case CommitmentSigned signed -> EarlyShutdown.takeAfter(this,
-                    CommitmentDance.commitmentSigned(this, link, signed, context), context);
-            case RevokeAndAck revoke -> CommitmentDance.revokeAndAck(this, link, revoke, context);
-            case Shutdown shutdown -> EarlyShutdown.received(this, link, shutdown, context);
-            case ClosingSigned first when EarlyShutdown.canBeTaken(link) ->
-                    EarlyShutdown.takeBefore(this, link, new Command.FromPeer(first), context);
-            case ClosingSigned early when !funded.params().funder() && ShuttingDown.hasNoHtlcsLeft(funded, link) ->
-                    ShuttingDown.start(this, Decision.none(link), context).and(
-                            new NegotiatingClose(funded).received(early, link, context));
-            case AnnouncementSignatures half -> Announcing.received(this, link, half, context);
-            case ChannelReady again -> Decision.none(link);
-            default -> throw Violation.warn("unexpected message of type " + message.type());
-        };
-    }
-
-    @Override
-    public Decision resumed(Link link, List<Effect.Unbinding> effects, Context context) {
-        DecisionDraft draft = new DecisionDraft(EarlyShutdown.expect(funded, link));
-        effects.forEach(draft::effect);
-        Forwarding.proposeAgain(this, draft, context);
-        Forwarding.repeatDebts(this, draft, context);
-        Announcing.announce(this, draft, context);
-        Forwarding.requestSign(funded.commitments(), draft);
-        return followFeerate(ShuttingDown.finish(ShuttingDown.answer(this, draft), draft, context), context);
-    }
-
-    /**
-     * Only the funder changes the fee rate (BOLT 2, "Updating Fees"), and only to what it can pay. Core Lightning ends
-     * the connection for a rate below what its mempool takes, which may ask for more than ours. Once signed, we would
-     * have to repeat it at every connection: so it has time to object before.
-     */
-    private Decision changeFeerate(Command.ChangeFeerate change, Link link, Context context) {
-        Commitments commitments = funded.commitments();
-        boolean pending = !commitments.fees().isEmpty()
-                || link.proposed().stream().anyMatch(Update.Fee.class::isInstance);
-        if (!funded.params().funder() || !link.isUp() || pending || funded.isShuttingDown()
-                || change.feeratePerKw() == commitments.feeratePerKw()) {
-            return Decision.none(link);
-        }
-        boolean isLower = change.feeratePerKw() < commitments.feeratePerKw();
-        if (isLower && (link.signing() != Link.Signing.NONE || !link.patience().mayLowerFee(context.nowMs()))) {
-            return Decision.none(link);
-        }
-        // What is signed was looked at when the change was found due.
-        if (!FeeExposure.mayAlarm(commitments) && FeeExposure.mayAlarm(commitments, link.unsigned())) {
-            return Decision.none(link);
-        }
-        Update.Fee fee = new Update.Fee(change.feeratePerKw());
-        Link proposing = link.proposing(fee);
-        if (!CommitmentFeerate.isAllowed(commitments, proposing.proposed(), proposing.unsigned(), context.policy())
-                || CommitmentFeerate.leavesRoom(commitments, List.of(fee))
-                && !CommitmentFeerate.leavesRoom(commitments, proposing.proposed())) {
-            return Decision.none(link);
-        }
-        DecisionDraft draft = new DecisionDraft(proposing);
-        draft.effect(new Effect.Send(fee.toMessage(funded.params().channelId())));
-        if (isLower) {
-            draft.link(proposing.lowering(context.nowMs()));
-        }
-        Forwarding.requestSign(commitments, draft);
-        return draft.decision();
     }
 
     // --- events ---
@@ -291,7 +141,7 @@ public record Normal(Funded funded) implements Live {
         for (Htlc htlc : htlcs.htlcs()) {
             boolean ends = htlc.removal().filter(removal -> removal.stage() == Stage.ACKED).isPresent();
             if (ends && htlc.amountMsat() >= dustMsat) {
-                revoked.add(ChainClaims.revoked(htlc, offeredByPeer, commitments.remote().number()));
+                revoked.add(RevokedQueue.entry(htlc, offeredByPeer, commitments.remote().number()));
             }
         }
         return funded.debts().with(funded.debts().revoked().with(revoked));

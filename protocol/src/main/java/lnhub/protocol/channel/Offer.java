@@ -43,7 +43,7 @@ public record Offer(Origin origin, long floor, long amountMsat, Bytes32 paymentH
     }
 
     /** A lost forward is repeated when its payer is back, who so chooses how few blocks the next peer would have. */
-    boolean isLate(Context context) {
+    public boolean isLate(Context context) {
         return context.nowMs() >= untilMs || origin instanceof Origin.Forwarded
                 && cltvExpiry - context.heightForDeadlines() + BLOCKS_ON_ITS_WAY < context.relay().minimumBlocksLeft();
     }

@@ -9,27 +9,21 @@ import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
-import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.Preimages;
 import lnhub.protocol.onion.FailureMessage;
-import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 
 /** How HTLCs that we offered end on chain, so that it can be told upstream (BOLT 5, "HTLC Output Handling"). */
-final class OfferedOutcomes {
+public final class OfferedOutcomes {
     private static final Settlement DEAD =
             new Settlement.Rejected(new FailureMessage.PermanentChannelFailure().encode());
-
-    /** No HTLC may have more time left when it is forwarded: so long after ours expires, the one upstream has too. */
-    private static final int LONGEST_EXPIRY = 2_016;
 
     private OfferedOutcomes() {
     }
 
     /** By whom they are owed to. Who was told one outcome is owed no other. */
-    static Map<Origin, Settlement> byOrigin(OnChain state, Map<Long, Settlement> outcomes) {
+    public static Map<Origin, Settlement> byOrigin(OnChain state, Map<Long, Settlement> outcomes) {
         Map<Origin, Settlement> byOrigin = new LinkedHashMap<>();
         outcomes.forEach((id, outcome) -> state.funded().commitments().offered().get(id)
                 .filter(htlc -> isOpen(state, htlc)).ifPresent(htlc -> byOrigin.put(htlc.origin(), outcome)));
@@ -45,7 +39,7 @@ final class OfferedOutcomes {
     }
 
     /** Those whose origin does not know yet how they end. */
-    static List<Htlc.Offered> open(OnChain state) {
+    public static List<Htlc.Offered> open(OnChain state) {
         return state.funded().commitments().offered().htlcs().stream().filter(htlc -> isOpen(state, htlc)).toList();
     }
 
@@ -54,23 +48,23 @@ final class OfferedOutcomes {
     }
 
     /** Whether it is carried for this origin, without an outcome that was told. */
-    static boolean isOpen(Live state, Origin origin) {
+    public static boolean isOpen(Live state, Origin origin) {
         return state.funded().commitments().offered().htlcs().stream().filter(htlc -> htlc.origin().equals(origin))
                 .anyMatch(htlc -> state instanceof OnChain onChain ? isOpen(onChain, htlc) : !isFulfilled(htlc));
     }
 
     /** A preimage that came over the wire is owed already, see {@link Event.CommitmentReceived}. */
-    static boolean isFulfilled(Htlc.Offered htlc) {
+    public static boolean isFulfilled(Htlc.Offered htlc) {
         return htlc.removal().filter(removal -> removal.settlement().isFulfilled()).isPresent();
     }
 
-    static Map<Long, Settlement> revealed(OnChain state, ChainTransaction transaction) {
+    public static Map<Long, Settlement> revealed(OnChain state, ChainTransaction transaction) {
         Set<Bytes32> hashes = open(state).stream().map(Htlc.Offered::paymentHash).collect(Collectors.toSet());
         return fulfilled(state, hashes.isEmpty() ? Map.of() : Preimages.revealed(transaction, hashes));
     }
 
     /** A preimage is good for every HTLC with its hash, whatever becomes of the one that it was shown for. */
-    static Map<Long, Settlement> fulfilled(OnChain state, Map<Bytes32, Bytes32> preimages) {
+    public static Map<Long, Settlement> fulfilled(OnChain state, Map<Bytes32, Bytes32> preimages) {
         Map<Long, Settlement> outcomes = new LinkedHashMap<>();
         for (Htlc.Offered htlc : open(state)) {
             Bytes32 preimage = preimages.get(htlc.paymentHash());
@@ -82,7 +76,7 @@ final class OfferedOutcomes {
     }
 
     /** What the peer has fulfilled on the last connection without a commitment_signed to follow. */
-    static Map<Long, Settlement> received(Link link) {
+    public static Map<Long, Settlement> received(Link link) {
         Map<Long, Settlement> outcomes = new LinkedHashMap<>();
         for (Update update : link.received()) {
             if (update instanceof Update.Remove remove && remove.settlement().isFulfilled()) {
@@ -92,39 +86,8 @@ final class OfferedOutcomes {
         return outcomes;
     }
 
-    /**
-     * Those that nobody can fulfil any more: no output is left for them, at the depth that is final. Or one that nobody
-     * will ever pay for taking.
-     */
-    static Map<Long, Settlement> dead(OnChain state, ChainClaims claims, Set<OutPoint> worthless, int depth,
-            int height) {
-        ChainFacts.Spend spend = state.facts().spend().orElseThrow();
-        boolean isRead = !(spend.kind() instanceof FundingSpend.Revoked) || spend.revoked().isPresent();
-        if (!isRead || !ChainFacts.isBuried(spend.height(), height, depth)) {
-            return Map.of();
-        }
-        Map<Long, Settlement> outcomes = new LinkedHashMap<>();
-        for (Htlc.Offered htlc : open(state)) {
-            boolean late = height >= htlc.cltvExpiry() + LONGEST_EXPIRY;
-            // Whoever has taken an output has shown no preimage.
-            boolean dead = claims.outputs(htlc).map(outputs -> outputs.stream().allMatch(output ->
-                            isBuried(state.facts().taken().get(output), depth, height)
-                                    || late && worthless.contains(output)))
-                    // Where they are not known we take none back, and the peer may take one at any time.
-                    .orElse(late);
-            if (dead) {
-                outcomes.put(htlc.id(), failure(htlc));
-            }
-        }
-        return outcomes;
-    }
-
-    static boolean isBuried(ChainFacts.Taken taken, int depth, int height) {
-        return taken != null && ChainFacts.isBuried(taken.height(), height, depth);
-    }
-
     /** What the peer has failed is failed with its reason. */
-    static Settlement failure(Htlc.Offered htlc) {
+    public static Settlement failure(Htlc.Offered htlc) {
         return htlc.removal().map(Htlc.Removal::settlement).orElse(DEAD);
     }
 
@@ -133,7 +96,7 @@ final class OfferedOutcomes {
      * HTLC is dead or only stuck in a congested chain, waiting would cost the upstream channel too. A preimage that
      * was told stays owed, but may not be paid for.
      */
-    static Map<Long, Settlement> givenUp(OnChain state, Origin origin) {
+    public static Map<Long, Settlement> givenUp(OnChain state, Origin origin) {
         return state.funded().commitments().offered().htlcs().stream()
                 .filter(htlc -> htlc.origin().equals(origin) && !state.failed().contains(htlc.id())).findFirst()
                 .map(htlc -> Map.of(htlc.id(), isOpen(state, htlc) ? failure(htlc) : DEAD)).orElse(Map.of());

@@ -3,18 +3,14 @@ package lnhub.protocol.channel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainFacts;
-import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReestablish;
-import lnhub.protocol.wire.UpdateFulfillHtlc;
 
 /**
  * The channel ends on chain (BOLT 5): we have published our commitment, or the funding output was spent by another
@@ -31,7 +27,7 @@ import lnhub.protocol.wire.UpdateFulfillHtlc;
 public record OnChain(Funded funded, Optional<Bytes> transaction, String reason, boolean lost, ChainFacts facts,
         List<Long> resolved, List<Long> failed, List<PublishedClaim> claims) implements Live {
     /** The reason where what is published is what a block had, and no commitment of ours. Journals have these words. */
-    static final String REPEATED = "a reorganisation removed its close, which is published again";
+    public static final String REPEATED = "a reorganisation removed its close, which is published again";
     /** What a transaction ends with: to apply an event must not fail, so none is parsed. */
     private static final Bytes NO_LOCK_TIME = Bytes.fromHex("00000000");
 
@@ -43,7 +39,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     }
 
     /** None once a block has a close. */
-    Optional<Event.CloseRepeated> closeAgain() {
+    public Optional<Event.CloseRepeated> closeAgain() {
         return transaction.filter(raw -> !lost && facts.spend().isEmpty())
                 .map(raw -> new Event.CloseRepeated(new Event.ForceCloseStarted(reason, raw)));
     }
@@ -78,7 +74,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
      * Whatever becomes of the block that has shown a later commitment, ours is an old one from then on. So it is after
      * a close that we cannot have signed yet, and whose addresses we may not even know.
      */
-    static boolean provesLoss(FundingSpend kind, Funded funded) {
+    public static boolean provesLoss(FundingSpend kind, Funded funded) {
         boolean close = kind instanceof FundingSpend.MutualClose || kind instanceof FundingSpend.Unknown;
         return close && !funded.maySignClose() || kind instanceof FundingSpend.PeersFuture
                 || kind instanceof FundingSpend.Ours ours && ours.age() == FundingSpend.Age.FUTURE;
@@ -93,7 +89,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     }
 
     /** No commitment has its lock time. */
-    private boolean publishesMutualClose() {
+    public boolean publishesMutualClose() {
         return transaction.filter(raw -> raw.length() > NO_LOCK_TIME.length()
                 && raw.slice(raw.length() - NO_LOCK_TIME.length(), raw.length()).equals(NO_LOCK_TIME)).isPresent();
     }
@@ -108,20 +104,20 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         return facts.spend().map(ChainFacts.Spend::kind);
     }
 
-    boolean isInChain(Bytes32 txid, Bytes32 blockHash) {
+    public boolean isInChain(Bytes32 txid, Bytes32 blockHash) {
         return facts.spend().filter(spend -> spend.txid().equals(txid) && spend.blockHash().equals(blockHash))
                 .isPresent();
     }
 
     /** Whether a commitment that nobody here knows may still be what ends it. */
-    boolean isUndecided(Link link, Context context) {
+    public boolean isUndecided(Link link, Context context) {
         int told = link.chainHeight().orElse(-1);
         return facts.spend().filter(spend ->
                 ChainFacts.isBuried(spend.height(), told, context.policy().buriedDepth())).isEmpty();
     }
 
     /** Whether it ended as both sides had agreed. */
-    boolean isMutual() {
+    public boolean isMutual() {
         return facts.spend().filter(spend -> spend.kind() instanceof FundingSpend.MutualClose).isPresent();
     }
 
@@ -145,134 +141,6 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         return !lost && message instanceof ChannelReestablish theirs
                 && ReestablishNumbers.provesLoss(funded.commitments(), theirs, signer)
                 ? Optional.of(new Command.FromPeer(theirs)) : Optional.empty();
-    }
-
-    @Override
-    public Decision decide(Command command, Link link, Context context) {
-        return switch (command) {
-            // Nothing is said unasked: there are peers that part from us for an error, with all their channels.
-            case Command.Connected connected -> Decision.none(link);
-            case Command.FromPeer message when message.message() instanceof ChannelReestablish theirs ->
-                    answer(theirs, link, context);
-            // It has crossed our error. Of all that the peer may still say it alone means something.
-            case Command.FromPeer message when message.message() instanceof UpdateFulfillHtlc fulfill ->
-                    new Enforcement(this, new DecisionDraft(link), context).told(fulfill.preimage());
-            case Command.FromPeer message -> Decision.none(link);
-            case Command.NewBlock block when !UnilateralClose.isNeverFunded(this, link, block.height()) ->
-                    newBlock(block.height(), link, context);
-            case Command.UpstreamExpiring expiring -> new Enforcement(this, new DecisionDraft(
-                    link.expiring(expiring.origin(), expiring.height())), context).giveUp().decision();
-            case Command.PayDebts debts -> payDebts(link, context);
-            // As in Closing: a reorganisation has taken the mutual close away, and fees may have risen since.
-            case Command.ForceClose close when facts.spend().isEmpty() && !lost && !isOurs(context) ->
-                    UnilateralClose.forceClose(this, link, context, close.reason());
-            // The settlement may bring a preimage that lets us claim.
-            case Command.Settle settle -> new Enforcement(this, new DecisionDraft(link), context).settled(settle);
-            default -> Live.super.decide(command, link, context);
-        };
-    }
-
-    private Decision newBlock(int height, Link link, Context context) {
-        return overdue(height, link, context).map(why -> UnilateralClose.forceClose(this, link, context, why))
-                .orElseGet(() -> new Enforcement(this, new DecisionDraft(link), context).giveUp().advance());
-    }
-
-    /**
-     * What a block had, no mempool need take: a signature of the peer's may have a high s. Where his commitment has
-     * not come back after a reorganisation, HTLCs have the deadlines that they have in an open channel. That it was
-     * seen in the mempool holds for some blocks only: nobody tells when it is gone, and ZMQ says so of what blocks had.
-     * In the last blocks before a deadline there is no time to wait for it.
-     */
-    private Optional<String> overdue(int height, Link link, Context context) {
-        boolean mayCome = link.chain().spend().filter(seen -> height - seen.height() < FeePolicy.PATIENCE).isPresent()
-                && new HtlcStakes(this, height + 1, context.cltvExpiryDelta()).commitmentDeadline() - height
-                        > 2 * FeePolicy.PATIENCE;
-        boolean isGone = facts.spend().isEmpty() && !mayCome && !lost && funded.commitments().hasHtlcs();
-        return isGone && !isOurs(context) ? UnilateralClose.overdue(funded, link, context, height) : Optional.empty();
-    }
-
-    /**
-     * After a start the next block may be the last for our commitment, as in an open channel. Nor does ours wait for a
-     * block where the peer's was seen: that block would count as one that has passed over it.
-     */
-    private Decision payDebts(Link link, Context context) {
-        Optional<String> due = facts.spend().isEmpty() && !lost ? UnilateralClose.cannotWait(funded, link, context)
-                : Optional.empty();
-        if (due.isEmpty() && link.chain().spend().isPresent() && link.chainHeight().isPresent()) {
-            due = overdue(context.blockHeight(), link, context);
-        }
-        if (due.isPresent() && !isOurs(context)) {
-            return UnilateralClose.forceClose(this, link, context, due.get());
-        }
-        DecisionDraft draft = new DecisionDraft(link);
-        Forwarding.repeatDebts(this, draft, context);
-        Holding.askOnChain(this, draft, context);
-        if (funded.awaitsFunding() && facts.spend().isEmpty()) {
-            // Strangers can have a thousand such: the commitment is handed to bitcoind again only with a block.
-            draft.effect(Live.watch(funded));
-            return draft.decision();
-        }
-        return new Enforcement(this, draft, context).advance();
-    }
-
-    /**
-     * The peer may prove that our commitment is revoked: then it is neither published nor paid for any more, also not
-     * after a reorganisation. While no block has a close the peer is asked for one, as in {@link DataLost}.
-     */
-    private Decision answer(ChannelReestablish theirs, Link link, Context context) {
-        DecisionDraft draft = new DecisionDraft(link);
-        boolean provesLoss = ReestablishNumbers.provesLoss(funded.commitments(), theirs, context.signer());
-        if (provesLoss) {
-            if (!lost) {
-                draft.event(new Event.DataLost("the peer has the secret of our commitment: data is lost"));
-            }
-            if (facts.spend().isEmpty()) {
-                draft.effect(new Effect.Send(Reestablish.allForgotten(funded.params(), context.signer())));
-            }
-        }
-        // Its block is undone. An error would have the peer publish its commitment against it (BOLT 1).
-        boolean agreed = facts.spend().isEmpty() && publishesMutualClose() && !lost && !provesLoss;
-        if (!isMutual() && !agreed) {
-            draft.effect(new Effect.Send(Channel.error(funded.params().channelId(), "the channel is closed on chain")));
-        }
-        return link.chain().spend()
-                .map(seen -> DataLost.keepingClose(this, seen.transaction(), draft.decision(), context))
-                .orElseGet(draft::decision);
-    }
-
-    /** Whether what we publish is our commitment already. */
-    private boolean isOurs(Context context) {
-        Bytes ours = CommitmentTransactions.signedLocal(funded.commitments(), context.signer());
-        return transaction.filter(ours::equals).isPresent();
-    }
-
-    @Override
-    public Decision decideHere(Command command, Link link, Context context) {
-        Enforcement enforcement = new Enforcement(this, new DecisionDraft(link), context);
-        return switch (command) {
-            case Command.OutputSpent spent -> enforcement.outputSpent(spent);
-            case Command.OutputSpentUnconfirmed spent -> seen(spent, link, context);
-            case Command.BlocksUndone undone -> enforcement.undone(undone.fromHeight());
-            case Command.RevokedHtlcsFound found -> enforcement.found(found);
-            case Command.SweepsOrdered ordered -> enforcement.ordered(ordered.orders());
-            case Command.Hasten haste when facts.spend().isEmpty() -> hasten(link.hastened(haste), context);
-            case Command.OfferRefused refused -> Forwarding.refusedOnChain(this, link, refused);
-            default -> ignore(command, link);
-        };
-    }
-
-    /** A mutual close may keep our commitment out of the mempool, and ends the channel as well. */
-    private Decision hasten(Link link, Context context) {
-        Decision decision = new Enforcement(this, new DecisionDraft(link), context).advance();
-        return Closing.inMempool(funded, link, context)
-                .map(close -> Channel.then(decision, close.child(link, context))).orElse(decision);
-    }
-
-    /** Only a preimage is news: the sweeper reads conflicting transactions from the mempool itself. */
-    private Decision seen(Command.OutputSpentUnconfirmed spent, Link link, Context context) {
-        DecisionDraft draft = new DecisionDraft(link);
-        ForgottenPreimages.recall(ChainTransaction.parse(spent.transaction()), this, draft, context);
-        return new Enforcement((OnChain) draft.applyTo(this), draft, context).seen(spent.transaction()).decision();
     }
 
     @Override

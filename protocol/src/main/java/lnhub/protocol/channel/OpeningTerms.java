@@ -12,7 +12,6 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.wire.Features;
 
 /**
  * What has been said of a channel whose funding does not exist yet. It is lost with the connection, as BOLT 2 wants.
@@ -27,41 +26,35 @@ public record OpeningTerms(ChannelRef ref, PublicKey remoteNodeId, Bytes32 tempo
         boolean announce, CommitmentFormat format, long fundingSat, long pushMsat, int feeratePerKw,
         SideParams local, Optional<Remote> remote, int minimumDepth, Bytes closeScript,
         OptionalInt fundingFeeratePerKw, Optional<CoinChoice> coins, boolean aliasOnly, boolean zeroConf) {
-
     /** What the peer's open_channel or accept_channel says of the peer. */
     public record Remote(SideParams params, PublicKey fundingKey, PublicKey firstPoint) {
     }
 
-    OpeningTerms accepted(Remote remote, int minimumDepth) {
+    public OpeningTerms accepted(Remote remote, int minimumDepth) {
         return new OpeningTerms(ref, remoteNodeId, temporaryChannelId, funder, announce, format, fundingSat, pushMsat,
                 feeratePerKw, local, Optional.of(remote), minimumDepth, closeScript,
                 fundingFeeratePerKw, coins, aliasOnly, zeroConf);
     }
 
-    /** What the funder adds to the basic channel_type. */
-    Features variations() {
-        return Opening.variations(aliasOnly, zeroConf);
-    }
-
-    long localMsat() {
+    public long localMsat() {
         return funder ? fundingSat * 1000 - pushMsat : pushMsat;
     }
 
-    long remoteMsat() {
+    public long remoteMsat() {
         return fundingSat * 1000 - localMsat();
     }
 
-    ChannelParams params(OutPoint funding, PublicKey localNodeId, boolean anySegwit) {
+    public ChannelParams params(OutPoint funding, PublicKey localNodeId, boolean anySegwit) {
         return new ChannelParams(ref, ChannelParams.channelId(funding), localNodeId, remoteNodeId, funder, announce,
                 format, local, remote.orElseThrow().params(), minimumDepth, anySegwit, closeScript,
                 aliasOnly, zeroConf);
     }
 
-    FundingOutput funding(OutPoint outPoint, PublicKey localKey) {
+    public FundingOutput funding(OutPoint outPoint, PublicKey localKey) {
         return new FundingOutput(outPoint, fundingSat, localKey, remote.orElseThrow().fundingKey());
     }
 
-    Event.Opened opened(int height) {
+    public Event.Opened opened(int height) {
         return new Event.Opened(localMsat(), remoteMsat(), feeratePerKw, remote.orElseThrow().firstPoint(), height);
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Optional<Awaited> lowerFee) {
     static final Patience NEW = new Patience(Optional.empty(), Optional.empty(), Optional.empty());
-    static final String PEERS_ERROR = "the peer sent an error: ";
+    public static final String PEERS_ERROR = "the peer sent an error: ";
     private static final long DAY_MS = 24 * 3_600_000L;
 
     /**
@@ -37,29 +37,29 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
         /** LDK closes alone when a close is not agreed within 96 s, others sign at once or never. */
         private static final long FEE_PATIENCE_MS = 20_000;
 
-        Awaited(long commitment, long nowMs) {
+        public Awaited(long commitment, long nowMs) {
             this(commitment, nowMs, PATIENCE_MS);
         }
 
-        Awaited from(long nowMs) {
+        public Awaited from(long nowMs) {
             return commitment == ANSWERED ? this : new Awaited(commitment, nowMs, patienceMs);
         }
 
-        Awaited longer(long nowMs) {
+        public Awaited longer(long nowMs) {
             return new Awaited(commitment, nowMs, Math.min(2 * patienceMs, MOST_PATIENCE_MS));
         }
 
         /** Whether a new connection was tried already. */
-        boolean isRepeated() {
+        public boolean isRepeated() {
             return patienceMs > PATIENCE_MS;
         }
 
         /** For a peer that is to sign a fee rate before a close. */
-        boolean isLateForFee(long nowMs) {
+        public boolean isLateForFee(long nowMs) {
             return waitedMs(nowMs) >= FEE_PATIENCE_MS;
         }
 
-        boolean isOver(long nowMs) {
+        public boolean isOver(long nowMs) {
             return waitedMs(nowMs) >= patienceMs;
         }
 
@@ -76,7 +76,7 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
         return new Patience(Optional.of(next), answer, lowerFee);
     }
 
-    boolean hasLastedADay(long steadyMs) {
+    public boolean hasLastedADay(long steadyMs) {
         return refusal.filter(last -> steadyMs - last.sinceMs >= DAY_MS).isPresent();
     }
 
@@ -85,7 +85,7 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
                 lowerFee);
     }
 
-    Patience accepting() {
+    public Patience accepting() {
         return new Patience(Optional.empty(), answer, lowerFee);
     }
 
@@ -94,7 +94,7 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
     }
 
     /** An error was the peer's answer to what we have said of a channel that ends. */
-    Patience rebuffed(long nowMs) {
+    public Patience rebuffed(long nowMs) {
         return isRebuffed(nowMs) ? this : awaiting(Optional.of(longer(rebuff(), nowMs)));
     }
 
@@ -102,11 +102,11 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
      * Whether to say nothing more of the channel for now: Core Lightning ends the connection for each word of one that
      * it has closed. Where we do not see that on chain, it is asked less and less often.
      */
-    boolean isRebuffed(long nowMs) {
+    public boolean isRebuffed(long nowMs) {
         return rebuff().filter(last -> !last.isOver(nowMs)).isPresent();
     }
 
-    Optional<Awaited> rebuff() {
+    public Optional<Awaited> rebuff() {
         return answer.filter(last -> last.commitment == Awaited.ANSWERED);
     }
 
@@ -123,7 +123,7 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
         return new Patience(refusal, answer, Optional.empty());
     }
 
-    boolean mayLowerFee(long nowMs) {
+    public boolean mayLowerFee(long nowMs) {
         return lowerFee.filter(last -> !last.isOver(nowMs)).isEmpty();
     }
 

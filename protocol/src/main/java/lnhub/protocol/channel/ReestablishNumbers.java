@@ -6,7 +6,7 @@ import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.wire.ChannelReestablish;
 
 /** What the numbers in a channel_reestablish mean for us (BOLT 2, "Message Retransmission"). */
-sealed interface ReestablishNumbers {
+public sealed interface ReestablishNumbers {
 
     record Resume(boolean resendRevocation, boolean resendCommitment) implements ReestablishNumbers {
     }

@@ -6,11 +6,15 @@ import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.HopPayload;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
 /** Chooses the channel that carries an HTLC on, by what the onion asks for and by our policies. */
 public interface Relay {
+    /** What an HTLC is refused with when no channel_update is at hand. */
+    FailureMessage BUSY = new FailureMessage.TemporaryChannelFailure(Bytes.EMPTY);
+
 
     /**
      * @param refused channels that have already refused this HTLC
@@ -40,10 +44,10 @@ public interface Relay {
      * @param named the channel that its onion asks for
      */
     default FailureMessage busy(ShortChannelId named) {
-        return Forwarding.BUSY;
+        return BUSY;
     }
 
-    /** Whether somebody outside this node decides what goes on: then each HTLC waits for him, see {@link Holding}. */
+    /** Whether somebody outside this node decides what goes on: then each HTLC waits for him, see {@code Holding}. */
     default boolean isHolding() {
         return false;
     }

@@ -2,7 +2,9 @@ package lnhub.protocol.channel;
 
 import java.util.ArrayList;
 import java.util.List;
+import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.claims.RevokedHtlc;
+import lnhub.protocol.transactions.CommitmentHtlc;
 
 /**
  * HTLCs of the peer's revoked commitments that are to be remembered outside the channel's state, since there is no end
@@ -17,9 +19,14 @@ public record RevokedQueue(long stored, List<RevokedHtlc> pending) {
     /** Above it no HTLC is taken on until the store has caught up. */
     static final int MAX_PENDING = 64 * CHUNK;
     /** Those that are failed back for that come here too. Above it none is heard any more. */
-    static final int MAX_HEARD = 4 * MAX_PENDING;
+    public static final int MAX_HEARD = 4 * MAX_PENDING;
 
     static final RevokedQueue EMPTY = new RevokedQueue(0, List.of());
+
+    public static RevokedHtlc entry(Htlc htlc, boolean offeredByPeer, long lastNumber) {
+        return RevokedHtlc.of(new CommitmentHtlc(offeredByPeer, htlc.id(), htlc.amountMsat(), htlc.paymentHash(),
+                htlc.cltvExpiry()), htlc.since(), Math.max(htlc.since(), lastNumber));
+    }
 
     RevokedQueue with(List<RevokedHtlc> more) {
         if (more.isEmpty()) {
@@ -41,7 +48,7 @@ public record RevokedQueue(long stored, List<RevokedHtlc> pending) {
     }
 
     /** Whether a chunk that waits ends here. One of records that a failover has lost says nothing of what waits now. */
-    boolean awaits(long upTo) {
+    public boolean awaits(long upTo) {
         return upTo > stored && upTo <= stored + pending.size();
     }
 
@@ -51,26 +58,26 @@ public record RevokedQueue(long stored, List<RevokedHtlc> pending) {
      *
      * @param heard up to where the store has confirmed all, which is not recorded yet
      */
-    boolean leavesGap(long upTo, long heard) {
+    public boolean leavesGap(long upTo, long heard) {
         return upTo - CHUNK > Math.max(stored, heard);
     }
 
     /** Nothing of this channel has ever been stored, or all of it is to be forgotten. */
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return stored == 0 && pending.isEmpty();
     }
 
-    boolean isFull() {
+    public boolean isFull() {
         return pending.size() >= MAX_PENDING;
     }
 
     /** Far more than wait while the store does its work. */
-    boolean isLong() {
+    public boolean isLong() {
         return pending.size() >= 4 * CHUNK;
     }
 
     /** The full chunks, each with the index of its first HTLC. @param from those before are on their way already */
-    List<Effect.StoreRevoked> chunks(long from) {
+    public List<Effect.StoreRevoked> chunks(long from) {
         List<Effect.StoreRevoked> chunks = new ArrayList<>();
         for (int i = 0; i + CHUNK <= pending.size(); i += CHUNK) {
             if (stored + i >= from) {

@@ -24,12 +24,12 @@ public enum StateTrust {
     SIGNED;
 
     /** Whether the peer holds no HTLC of ours that this state lacks. */
-    boolean isMatchedByPeer() {
+    public boolean isMatchedByPeer() {
         return compareTo(REESTABLISHED_EARLIER) >= 0;
     }
 
     /** Whether the peer's error may make us force close at once. */
-    boolean allowsCloseOnError() {
+    public boolean allowsCloseOnError() {
         return compareTo(REESTABLISHED) >= 0;
     }
 

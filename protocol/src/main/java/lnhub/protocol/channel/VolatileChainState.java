@@ -19,7 +19,7 @@ import lnhub.protocol.units.Bytes;
  */
 public record VolatileChainState(OptionalInt height, Optional<Seen> spend, boolean unfunded,
         Map<Origin, Integer> expiring, Optional<Command.Hasten> haste) {
-    static final VolatileChainState UNKNOWN =
+    public static final VolatileChainState UNKNOWN =
             new VolatileChainState(OptionalInt.empty(), Optional.empty(), false, Map.of(), Optional.empty());
 
     /**
@@ -34,7 +34,7 @@ public record VolatileChainState(OptionalInt height, Optional<Seen> spend, boole
         return new VolatileChainState(told, spend, unfunded, expiring, haste);
     }
 
-    VolatileChainState with(Optional<Seen> seen) {
+    public VolatileChainState with(Optional<Seen> seen) {
         return new VolatileChainState(height, seen, unfunded, expiring, haste);
     }
 
@@ -42,11 +42,11 @@ public record VolatileChainState(OptionalInt height, Optional<Seen> spend, boole
         return new VolatileChainState(height, spend, notDeep, expiring, haste);
     }
 
-    VolatileChainState with(Map<Origin, Integer> awaited) {
+    public VolatileChainState with(Map<Origin, Integer> awaited) {
         return new VolatileChainState(height, spend, unfunded, awaited, haste);
     }
 
-    VolatileChainState with(Command.Hasten wanted) {
+    public VolatileChainState with(Command.Hasten wanted) {
         return new VolatileChainState(height, spend, unfunded, expiring, Optional.of(wanted));
     }
 }

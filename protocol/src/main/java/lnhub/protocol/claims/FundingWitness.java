@@ -32,6 +32,6 @@ public final class FundingWitness {
         // A miner may take the other s.
         return DerSignature.decode(witness.get(ours.compareTo(theirs) <= 0 ? 1 : 2)).filter(signature ->
                 Secp256k1.verify(spend.unsigned().sighashAll().sighash(0, script, capacitySat), signature.withLowS(),
-                ours)).isPresent();
+                        ours)).isPresent();
     }
 }

@@ -83,7 +83,7 @@ public final class ClosingTransaction {
         return remoteOutput.isEmpty() || localOutput.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ClosingTransaction(transaction.inputs().getFirst().outPoint(), capacitySat,
-                localFundingKey,
+                        localFundingKey,
                         remoteFundingKey, localOutput, Optional.empty()));
     }
 

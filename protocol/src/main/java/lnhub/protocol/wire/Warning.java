@@ -8,9 +8,13 @@ import lnhub.protocol.units.Bytes32;
 public record Warning(Bytes32 channelId, Bytes data) implements Message {
     public static final int TYPE = 1;
 
+    public static Warning of(Bytes32 channelId, String reason) {
+        return new Warning(channelId, Bytes.wrap(reason.getBytes(StandardCharsets.US_ASCII)));
+    }
+
     /** About no channel in particular. */
     public static Warning ofConnection(String reason) {
-        return new Warning(Bytes32.ZEROES, Bytes.wrap(reason.getBytes(StandardCharsets.US_ASCII)));
+        return of(Bytes32.ZEROES, reason);
     }
 
     @Override

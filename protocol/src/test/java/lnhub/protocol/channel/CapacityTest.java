@@ -3,6 +3,8 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import lnhub.protocol.channel.kit.End;
+import lnhub.protocol.channel.kit.Pair;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.EachFormat;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,6 +3,9 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import lnhub.protocol.channel.kit.Onions;
+import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.AcceptChannel;

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.kit.End;
+import lnhub.protocol.channel.kit.Onions;
+import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.CommitmentSigned;
 import org.junit.jupiter.api.Test;

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.kit.Onions;
+import lnhub.protocol.channel.kit.Pair;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.PublishedClaim;
@@ -119,7 +121,7 @@ class TransitionsTest {
         add(new Event.FundingAbandoned("why"), new Event.DataLost("why"), new Event.WriteBarrier(),
                 new Event.AliasReceived(pair.scid),
                 new Event.Restored(pair.alice.commitments().params(), pair.alice.commitments().funding().output(),
-                Optional.empty(), 1));
+                        Optional.empty(), 1));
         Origin.Local payment = new Origin.Local(Onions.hash(1), 1);
         add(new Event.LocalRefused(payment, Bytes.EMPTY), new Event.OfferRefused(pair.alice.ref, 0, 0),
                 new Event.UpstreamAcked(List.of(payment)), new Event.HistoryAcked(List.of()),

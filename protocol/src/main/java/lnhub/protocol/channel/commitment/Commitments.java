@@ -81,15 +81,13 @@ public record Commitments(ChannelParams params, List<Funding> fundings, long loc
     public Commitments revocationReceived(Bytes32 secret, PublicKey nextPoint) {
         Commitments next = step(Stage.Step.REVOCATION_RECEIVED)
                 .with(fundings, localNumber, new Remote(remote.number + 1, remote.nextPoint, nextPoint, false),
-                List.of(),
-                        commitmentSentLast);
+                        List.of(), commitmentSentLast);
         return next.with(secrets.add(remote.number, secret));
     }
 
     public Commitments withRemoteNextPoint(PublicKey nextPoint) {
         return with(fundings, localNumber, new Remote(remote.number, remote.point, nextPoint,
-                remote.awaitingRevocation), unacked,
-                commitmentSentLast);
+                remote.awaitingRevocation), unacked, commitmentSentLast);
     }
 
     /** The same with news of its funding. */

@@ -36,6 +36,9 @@ public record ChannelPolicy(long dustLimitSat, int reservePerMillion, int maxHtl
 
     /** The most blocks of depth that a peer may ask us to wait for. */
     public static final int MAX_MINIMUM_DEPTH = 144;
+
+    /** No format allows a side more (BOLT 2, max_accepted_htlcs). */
+    public static final int MAX_ACCEPTED_HTLCS = 483;
     /** The highest dust limit that we accept of a peer: above it HTLCs of some size could not be enforced. */
     public static final long MAX_DUST_LIMIT_SAT = 2_000;
 

@@ -124,7 +124,7 @@ public final class Limits {
 
     /**
      * LDK and Core Lightning judge an HTLC by the rate that is signed, though a lower one was proposed before it. And
-     * any peer can make us take that one back, see {@link lnhub.protocol.channel.CommitmentDance}: the HTLC is signed at the old rate then.
+     * any peer can make us take that one back, see {@code CommitmentDance}: the HTLC is signed at the old rate then.
      */
     private static Tally dearest(Commitments commitments, UnsignedUpdates proposing, Tally next) {
         int highest = FeeExposure.highestFeerate(commitments, proposing.unsigned());

@@ -1,7 +1,7 @@
 package lnhub.protocol.channel.limits;
 
 /**
- * The peer broke a rule of BOLT 2. Thrown inside a decision and turned into one by {@link lnhub.protocol.channel.Channel#decide}: nothing
+ * The peer broke a rule of BOLT 2. Thrown inside a decision and turned into one by {@code Channel.decide}: nothing
  * of what the message asked for happens.
  */
 public final class Violation extends RuntimeException {

@@ -1,0 +1,135 @@
+package lnhub.protocol.channel.enforcement;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import lnhub.protocol.channel.ClaimContext;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.VolatileChainState;
+import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.ClaimWeight;
+import lnhub.protocol.claims.AnchorClaim;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.Claim;
+import lnhub.protocol.claims.FundedChannel;
+import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.sweep.SweepPromise;
+import lnhub.protocol.sweep.SweepRequest;
+import lnhub.protocol.transactions.Commitment;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.units.Bytes;
+
+/**
+ * An unconfirmed commitment that a child on our anchor can pay for (BOLT 3, "to_local_anchor and to_remote_anchor
+ * Output"; BOLT 5, "Failing a Channel").
+ *
+ * @param penaltySat what a revoked one gives us beyond our balance
+ */
+record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSat, boolean ours, long penaltySat) {
+    /** Of our balance one part in so many may be spent to have it sooner. */
+    private static final int BALANCE_SHARE = 20;
+    /** For so many blocks only the commitment in the mempool is paid for, unless an HTLC is due. */
+    private static final int PATIENCE = 3;
+    /** The outputs to_local and to_remote. */
+    private static final int BALANCES = 2;
+
+    /**
+     * The peer's where the mempool has that, since ours would have to outbid it; else the one that we publish. Both
+     * once the peer's has waited, and the planner falls back on ours if it must. None before the funding is confirmed:
+     * a stranger could have the wallet pay for channels that he never funds.
+     */
+    static List<WaitingCommitment> of(OnChain state, VolatileChainState chain, ClaimContext context) {
+        if (state.facts().spend().isPresent() || state.funded().shortChannelId().isEmpty()) {
+            return List.of();
+        }
+        Commitments commitments = state.funded().commitments();
+        Optional<WaitingCommitment> seen = chain.spend().map(VolatileChainState.Seen::transaction)
+                .flatMap(spend -> peers(commitments, spend).or(() -> revoked(state, spend, context)));
+        boolean due = HtlcStakes.of(state, context).commitmentDeadline() - context.blockHeight()
+                <= SweepPromise.LEAD_BLOCKS;
+        boolean hasWaited = chain.spend()
+                .filter(spend -> context.blockHeight() - spend.height() >= (due ? 1 : PATIENCE)).isPresent();
+        return Stream.concat(seen.stream(), state.transaction().stream()
+                .flatMap(published -> ours(commitments, published, context).or(() -> peers(commitments, published))
+                        .stream())
+                .filter(own -> seen.isEmpty() || hasWaited && !own.anchor.equals(seen.get().anchor))).toList();
+    }
+
+    private static Optional<WaitingCommitment> ours(Commitments commitments, Bytes transaction, ClaimContext context) {
+        return ifItIs(CommitmentTransactions.local(commitments, context.signer(), commitments.localNumber(),
+                View.LOCAL), transaction, commitments, true);
+    }
+
+    /** Either of those that the peer may publish. */
+    private static Optional<WaitingCommitment> peers(Commitments commitments, Bytes transaction) {
+        Commitments.Remote remote = commitments.remote();
+        return ifItIs(CommitmentTransactions.remote(commitments, remote.point(), remote.number(), View.REMOTE),
+                transaction, commitments, false).or(() -> !remote.awaitingRevocation() ? Optional.empty()
+                        : ifItIs(CommitmentTransactions.remote(commitments, remote.nextPoint(), remote.number() + 1,
+                                View.REMOTE_SIGNED), transaction, commitments, false));
+    }
+
+    private static Optional<WaitingCommitment> ifItIs(Commitment commitment, Bytes transaction, Commitments commitments,
+            boolean ours) {
+        ChannelParams params = commitments.params();
+        ChainTransaction parsed = ChainTransaction.parse(transaction);
+        FundedChannel channel = ChainClaims.channel(commitments);
+        Optional<Claim> anchor = !parsed.txid().equals(commitment.txid()) ? Optional.empty()
+                : params.format().allowsCpfp() || ours ? AnchorClaim.of(channel, commitment, ours)
+                : AnchorClaim.substitute(channel, parsed, Optional.empty());
+        return anchor.map(claim -> new WaitingCommitment(claim, transaction,
+                params.format().commitmentWeight(commitment.htlcTransactions().size()), commitment.feeSat(), ours, 0));
+    }
+
+    /** One in which we had nothing lacks our anchor: the penalty for the peer's balance does as well. */
+    private static Optional<WaitingCommitment> revoked(OnChain state, Bytes transaction, ClaimContext context) {
+        if (!(FundingSpends.kind(state, context.signer(), transaction) instanceof FundingSpend.Revoked kind)) {
+            return Optional.empty();
+        }
+        ChannelParams params = state.funded().params();
+        FundedChannel channel = ChainClaims.channel(state.funded().commitments());
+        ChainTransaction parsed = ChainTransaction.parse(transaction);
+        long outputsSat = parsed.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
+        int htlcs = parsed.outputs().size() - BALANCES - switch (params.format().anchorOutputs()) {
+            case NONE -> 0;
+            case ONE_PER_SIDE -> 2;
+        };
+        long eachSat = (long) params.format().htlcTxWeight(false) * context.feerates().feerateWithin(1) / 1000;
+        long takenSat = parsed.outputs().stream().mapToLong(output -> Math.max(0, output.amountSat() - eachSat)).sum();
+        return AnchorClaim.of(channel, parsed).or(() -> AnchorClaim.substitute(channel, parsed, Optional.of(kind)))
+                .map(anchor -> new WaitingCommitment(anchor, transaction, params.format().commitmentWeight(htlcs),
+                        state.funded().funding().capacitySat() - outputsSat, false,
+                        Math.max(0, takenSat - state.funded().commitments().localMsat() / 1000)));
+    }
+
+    /** Its budget is half of the HTLCs that are due. What can wait adds only what F or the estimate costs. */
+    SweepRequest request(OnChain state, VolatileChainState chain, ClaimContext context) {
+        Commitments commitments = state.funded().commitments();
+        HtlcStakes stakes = HtlcStakes.of(state, context);
+        int dueHeight = stakes.nextHeight() + SweepPromise.LEAD_BLOCKS;
+        long dueSat = stakes.claimable().filter(htlc -> stakes.commitmentDeadline(htlc) <= dueHeight)
+                .mapToLong(stakes::atStakeSat).sum();
+        long htlcsSat = stakes.claimable().mapToLong(Htlc::amountMsat).sum() / 1000;
+        long balanceSat = commitments.localMsat() / 1000;
+        long patientSat = (htlcsSat - dueSat + penaltySat) / 2 + balanceSat / BALANCE_SHARE;
+        long usualSat = 2L * Math.max(SweepPromise.FEERATE_PER_KW, context.feerates().feerateWithin(1))
+                * (weight + ClaimWeight.CHILD_WEIGHT) / 1000;
+        int deadline = stakes.commitmentDeadline();
+        long valueSat = deadline == SweepRequest.NO_DEADLINE ? htlcsSat + penaltySat + balanceSat
+                : stakes.claimable().mapToLong(stakes::atStakeSat).sum();
+        SweepRequest.Parent parent = new SweepRequest.Parent(weight, feeSat,
+                chain.spend().map(seen -> context.blocksWaited(seen.height())).orElse(0),
+                ours ? ClaimWeight.ofOwedHtlcs(commitments) : 0,
+                chain.haste().map(Command.Hasten::feeratePerKw).orElse(0),
+                chain.haste().map(Command.Hasten::budgetSat).orElse(0L));
+        boolean seen = !ours && chain.spend().filter(spend -> spend.transaction().equals(transaction)).isPresent();
+        int group = seen ? SweepRequest.SEEN_ANCHOR : SweepRequest.PUBLISHED_ANCHOR;
+        return new SweepRequest(anchor.outPoint(), group, valueSat, dueSat / 2 + Math.min(patientSat, usualSat),
+                anchor.amountSat(), anchor.weight(), 0, deadline, Optional.of(parent));
+    }
+}

@@ -1,0 +1,91 @@
+package lnhub.protocol.channel.fsm;
+
+import java.util.List;
+import lnhub.protocol.channel.Closing;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Context;
+import lnhub.protocol.channel.Decision;
+import lnhub.protocol.channel.DecisionDraft;
+import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Link;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.VolatileChainState;
+import lnhub.protocol.channel.closing.CloseCpfp;
+import lnhub.protocol.channel.closing.LegacyClose;
+import lnhub.protocol.channel.closing.UnilateralClose;
+import lnhub.protocol.channel.enforcement.FundingSpends;
+import lnhub.protocol.channel.forwarding.Forwarding;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.ClosingSigned;
+
+/** Commands for a channel whose mutual close waits for a block. */
+record ClosingHandler(Closing state) implements LiveHandler {
+    @Override
+    public Decision decide(Command command, Link link, Context context) {
+        return switch (command) {
+            case Command.PayDebts debts -> {
+                // From now on it waits, whether or not a mempool has it. But what was seen there is told only once.
+                DecisionDraft draft = new DecisionDraft(link.chain().spend().isPresent() ? link
+                        : link.seeing(new VolatileChainState.Seen(state.transaction(), context.blockHeight())));
+                watch(draft);
+                Forwarding.repeatDebts(state, draft, context);
+                yield draft.decision();
+            }
+            case Command.FromPeer(ChannelReestablish theirs) when state.lossProvedBy(theirs,
+                    context.signer()).isPresent() ->
+                            Reestablish.lateProof(state, link, theirs);
+            // The peer may have agreed to more as well: a child of ours would pay to push that one out.
+            case Command.OutputSpentUnconfirmed seen when FundingSpends.isAgreedClose(funded(), seen, context)
+                    && state.paysMore(seen.transaction()) ->
+                            Decision.recorded(
+                    link.seeing(new VolatileChainState.Seen(seen.transaction(), context.blockHeight())),
+                            new Event.ClosingAgreed(seen.transaction()));
+            // It has seen the close in a block, and our chain is silent.
+            case Command.PeerError error -> Decision.none(link.with(link.patience().rebuffed(context.nowMs())));
+            case Command.Connected connected when link.patience().isRebuffed(context.nowMs()) -> Decision.none(link);
+            case Command.NewBlock block when !UnilateralClose.isNeverFunded(state, link, block.height()) ->
+                    new CloseCpfp(state).payForIt(link, context);
+            case Command.Hasten haste -> Decision.of(link.hastened(haste),
+                    CloseCpfp.inMempool(funded(), link, context).orElse(new CloseCpfp(state))
+                    .child(link.hastened(haste), context));
+            case Command.ForceClose close when state.lost() ->
+                    Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(
+                    "our commitment may be revoked: pay for the mutual close (bumpforceclosefee), or wait for it")));
+            // What was agreed may pay too little for any mempool: whichever transaction gets into a block ends it.
+            case Command.ForceClose close -> UnilateralClose.forceClose(state, link, context, close.reason());
+            default -> LiveHandler.super.decide(command, link, context);
+        };
+    }
+
+    private void watch(DecisionDraft draft) {
+        funded().missingTx(draft.link()).ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
+        if (!funded().awaitsFunding()) {
+            draft.effect(new Effect.PublishAgain(state.transaction()));
+        }
+        draft.effect(Live.watch(funded()));
+    }
+
+    @Override
+    public Decision decideHere(Command command, Link link, Context context) {
+        return switch (command) {
+            // A peer that missed our last closing_signed negotiates again: the same fee ends it for both.
+            case Command.FromPeer message when message.message() instanceof ClosingSigned again ->
+                    new LegacyClose(funded()).repeat(again, link, context);
+            case Command.FromPeer message -> Decision.none(link);
+            default -> ignore(command, link);
+        };
+    }
+
+    @Override
+    public Decision resumed(Link link, List<Effect.Unbinding> effects, Context context) {
+        DecisionDraft draft = new DecisionDraft(link);
+        effects.forEach(draft::effect);
+        watch(draft);
+        Forwarding.repeatDebts(state, draft, context);
+        // The peer may have missed our last closing_signed, and a fundee waits for the funder to speak.
+        return draft.decision().and(
+                new LegacyClose(funded()).again(ChainTransaction.parse(state.transaction()), draft.link(), context));
+    }
+}

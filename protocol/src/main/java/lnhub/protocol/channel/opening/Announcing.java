@@ -1,0 +1,150 @@
+package lnhub.protocol.channel.opening;
+
+import java.util.Optional;
+import lnhub.protocol.channel.Context;
+import lnhub.protocol.channel.Decision;
+import lnhub.protocol.channel.DecisionDraft;
+import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Funded;
+import lnhub.protocol.channel.Link;
+import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.Funding;
+import lnhub.protocol.channel.limits.Violation;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.crypto.Secp256k1;
+import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.AnnouncementSignatures;
+import lnhub.protocol.wire.ChannelAnnouncement;
+import lnhub.protocol.wire.Features;
+import lnhub.protocol.wire.GossipSigning;
+import lnhub.protocol.wire.TlvStream;
+import lnhub.protocol.wire.Warning;
+
+/** The two halves of a channel_announcement (BOLT 7, "The announcement_signatures Message"). */
+public final class Announcing {
+    private static final Signature NONE = Signature.wrap(new byte[Signature.SIZE]);
+
+    private Announcing() {
+    }
+
+    /** A block has come: is it the one that makes the funding deep enough? More may have come since. */
+    public static Decision ifDeep(Normal state, Link link, int height, Context context) {
+        DecisionDraft draft = new DecisionDraft(link);
+        int beyond = state.depth(height) - context.policy().announceDepth();
+        // A block may have been missed: until the peer's half is there, ours is offered again.
+        if (beyond == 0 || beyond > 0 && state.funded().funding().remoteAnnouncement().isEmpty()) {
+            announce(state, draft, context);
+        }
+        return draft.decision();
+    }
+
+    /** Sends our half where it may be sent, and the whole where the peer's half is known. */
+    public static void announce(Normal state, DecisionDraft draft, Context context) {
+        Optional<AnnouncementSignatures> early = draft.link().half();
+        if (early.isPresent() && draft.link().isUp() && !state.funded().isOnTrust()) {
+            draft.link(draft.link().forgettingHalf());
+            send(takingEarly(state, early.get(), draft, context), draft, context);
+        } else {
+            send(state, draft, context);
+        }
+    }
+
+    private static void send(Normal state, DecisionDraft draft, Context context) {
+        if (!isAllowed(state, draft.link(), context)) {
+            return;
+        }
+        ChannelParams params = state.funded().params();
+        ChannelAnnouncement unsigned = unsigned(state, context);
+        draft.effect(new Effect.Send(new AnnouncementSignatures(params.channelId(),
+                state.funded().shortChannelId().orElseThrow(), context.nodeKey().signChannelAnnouncement(unsigned),
+                context.signer().signAnnouncement(unsigned), TlvStream.EMPTY)));
+        state.funded().funding().remoteAnnouncement().ifPresent(half -> draft.effect(
+                new Effect.AnnounceChannel(complete(state, half, context), state.funded().funding().capacitySat(),
+                        state.funded().funding().outPoint())));
+    }
+
+    private static boolean isAllowed(Normal state, Link link, Context context) {
+        return state.funded().params().announced() && !state.funded().isShuttingDown() && link.isUp()
+                && state.depth(context.blockHeight()) >= context.policy().announceDepth();
+    }
+
+    public static Decision received(Normal state, Link link, AnnouncementSignatures message, Context context) {
+        if (state.funded().isOnTrust()) {
+            return Decision.none(link.keeping(message));
+        }
+        DecisionDraft draft = new DecisionDraft(link);
+        Normal after = taking(state, message, draft, context);
+        if (after != state) {
+            send(after, draft, context);
+        }
+        return draft.decision();
+    }
+
+    /** A wrong half that was kept must not undo what is decided now: it is as if it had never come. */
+    private static Normal takingEarly(Normal state, AnnouncementSignatures half, DecisionDraft draft, Context context) {
+        try {
+            return taking(state, half, draft, context);
+        } catch (Violation wrong) {
+            return state;
+        }
+    }
+
+    /** The state with the peer's half in it. */
+    private static Normal taking(Normal state, AnnouncementSignatures message, DecisionDraft draft, Context context) {
+        Funded funded = state.funded();
+        ShortChannelId id = funded.shortChannelId().orElseThrow();
+        if (!message.shortChannelId().equals(id)) {
+            // The funding may have moved to another block. The peer says so at every connection (BOLT 7: only warn).
+            draft.effect(new Effect.Send(Warning.of(funded.params().channelId(),
+                    "short_channel_id " + message.shortChannelId() + " is not this channel's " + id)));
+            return state;
+        }
+        Violation.check(funded.params().announced(), "the channel was opened without announce_channel");
+        Bytes32 hash = GossipSigning.signedHash(unsigned(state, context));
+        Violation.check(Secp256k1.verify(hash, message.nodeSignature(), funded.params().remoteNodeId())
+                && Secp256k1.verify(hash, message.bitcoinSignature(), funded.funding().remoteKey()),
+                "invalid signature in announcement_signatures");
+        if (funded.funding().remoteAnnouncement().isPresent()) {
+            return state;
+        }
+        Event.AnnouncementSigned half =
+                new Event.AnnouncementSigned(message.nodeSignature(), message.bitcoinSignature());
+        draft.event(half);
+        return new Normal(funded.announced(half));
+    }
+
+    private static boolean weAreNode1(ChannelParams params) {
+        return params.localNodeId().compareTo(params.remoteNodeId()) < 0;
+    }
+
+    private static ChannelAnnouncement unsigned(Normal state, Context context) {
+        return announcement(state, context, NONE, NONE, NONE, NONE);
+    }
+
+    private static ChannelAnnouncement complete(Normal state, Funding.Announcement half, Context context) {
+        ChannelAnnouncement unsigned = unsigned(state, context);
+        Signature node = context.nodeKey().signChannelAnnouncement(unsigned);
+        Signature funding = context.signer().signAnnouncement(unsigned);
+        return weAreNode1(state.funded().params())
+                ? announcement(state, context, node, half.nodeSignature(), funding, half.bitcoinSignature())
+                : announcement(state, context, half.nodeSignature(), node, half.bitcoinSignature(), funding);
+    }
+
+    private static ChannelAnnouncement announcement(Normal state, Context context, Signature node1, Signature node2,
+            Signature bitcoin1, Signature bitcoin2) {
+        ChannelParams params = state.funded().params();
+        boolean first = weAreNode1(params);
+        PublicKey localFunding = state.funded().funding().localKey();
+        PublicKey remoteFunding = state.funded().funding().remoteKey();
+        return new ChannelAnnouncement(node1, node2, bitcoin1, bitcoin2, Features.EMPTY, context.chainHash(),
+                state.funded().shortChannelId().orElseThrow(),
+                first ? params.localNodeId() : params.remoteNodeId(),
+                first ? params.remoteNodeId() : params.localNodeId(),
+                first ? localFunding : remoteFunding, first ? remoteFunding : localFunding, Bytes.EMPTY);
+    }
+}

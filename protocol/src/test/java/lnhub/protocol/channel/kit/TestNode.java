@@ -1,0 +1,252 @@
+package lnhub.protocol.channel.kit;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Context;
+import lnhub.protocol.channel.HtlcRoom;
+import lnhub.protocol.channel.Relay;
+import lnhub.protocol.channel.commitment.ChannelSigner;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
+import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.claims.FullBlocks;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.crypto.NodeSeed;
+import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.crypto.RememberingCurve;
+import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.onion.FailureMessage;
+import lnhub.protocol.onion.OnionPeeler;
+import lnhub.protocol.onion.PeelResult;
+import lnhub.protocol.onion.RouteBlinding;
+import lnhub.protocol.signer.LocalNodeSigner;
+import lnhub.protocol.transactions.ChannelKeys;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ChannelAnnouncement;
+import lnhub.protocol.wire.Features;
+
+/** A node of the kit: keys from a number, a height, fees, a relay. What a channel sees of it is a {@link Context}. */
+public final class TestNode {
+    static final Bytes32 CHAIN = Hashes.sha256(new byte[] {'r', 'e', 'g'});
+    public static final int HEIGHT = 1_000;
+    static final int SHORT_DELAY = 12;
+    public static final Command.PeerFeatures FEATURES = new Command.PeerFeatures(true, true, true, true);
+    /** With blinded paths and hold times. */
+    public static final Command.PeerFeatures ALL_FEATURES = new Command.PeerFeatures(true, true, true, true,
+            Features.of(Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA));
+
+    /** A mnemonic is stretched by 2,048 rounds of PBKDF2: once per node is enough. */
+    private static final Map<Integer, NodeSeed> SEEDS = new ConcurrentHashMap<>();
+    private static final Map<ChannelRef, LocalChannelSigner> SIGNERS = new ConcurrentHashMap<>();
+
+    static {
+        RememberingCurve.use();
+    }
+
+    public final int index;
+    public final PrivateKey key;
+    public final PublicKey id;
+    private final NodeSeed seed;
+    private final Map<Bytes, Seen> onions = new HashMap<>();
+    public ChannelPolicy policy = ChannelPolicy.DEFAULT;
+    public TestWallet wallet = TestWallet.AMPLE;
+    public Relay relay = (incoming, payload, refused, height) ->
+            new Relay.Choice.Decline(new FailureMessage.UnknownNextPeer());
+    public int height = HEIGHT;
+    /** How many blocks may have been missed. */
+    public int silentBlocks;
+    /** Blocks after this one were told one by one. */
+    public int followedSince = HEIGHT;
+    public boolean feeratesAreOld;
+    public int feeratePerKw = 1_000;
+    /** The estimate for a week. */
+    public int weeklyPerKw = 253;
+    /** The estimate for less than six blocks, where it is higher. */
+    public int soonPerKw;
+    /** The estimate for {@link #laterFrom} blocks and more, where it is another one. */
+    public int laterPerKw;
+    int laterFrom = 24;
+    /** The estimate for a day, where it is another one: mostly it is far lower. */
+    public int dayPerKw;
+    /** What the last blocks have asked for, the latest first, where its bitcoind says so. */
+    final List<Integer> blocksAsked = new ArrayList<>();
+    /** What its mempool asks for at least. */
+    public int mempoolMinimum = 253;
+    /** What its wallet is known to have for a channel. */
+    public long claimSat;
+    /** What it is known to have for all, and the {@link lnhub.protocol.channel.limits.ClaimWeight} of all where there are several. */
+    long walletSat;
+    long promisedWeight;
+    public LongSupplier admittedWeight = () -> 0;
+    int cltvExpiryDelta = Context.USUAL_CLTV_EXPIRY_DELTA;
+    public HtlcRoom room = HtlcRoom.AMPLE;
+    /** What its channels make of their keys. */
+    public UnaryOperator<ChannelSigner> signing = UnaryOperator.identity();
+    public long nowMs = 1_700_000_000_000L;
+
+    private record Seen(ChannelRef incoming, long htlcId) {
+    }
+
+    public TestNode(int index) {
+        this.index = index;
+        this.seed = SEEDS.computeIfAbsent(index, TestNode::seed);
+        this.key = seed.nodeKey();
+        this.id = key.publicKey();
+    }
+
+    private static NodeSeed seed(int index) {
+        byte[] entropy = new byte[32];
+        Arrays.fill(entropy, (byte) (index + 1));
+        return NodeSeed.of(Bytes.wrap(entropy));
+    }
+
+    /** The name this node gives its channel number {@code channel}. */
+    public ChannelRef ref(int channel) {
+        return new ChannelRef(Hashes.sha256(new byte[] {(byte) index, (byte) channel}));
+    }
+
+    public LocalChannelSigner signer(ChannelRef ref) {
+        return SIGNERS.computeIfAbsent(ref, r -> new LocalChannelSigner(keys(r)));
+    }
+
+    public ChannelKeys keys(ChannelRef ref) {
+        return ChannelKeys.derive(seed, ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE));
+    }
+
+    /** P2WPKH of the wallet's key when that gets its change, else of some hash. */
+    public Bytes closeScript(ChannelRef ref) {
+        if (wallet.changeReturns()) {
+            return coinScript();
+        }
+        byte[] script = new byte[22];
+        script[1] = 20;
+        System.arraycopy(ref.value().unsafeArray(), 0, script, 2, 20);
+        return Bytes.wrap(script);
+    }
+
+    /** Where the coins of the wallet are paid. */
+    public Bytes coinScript() {
+        return Bytes.fromHex("0014" + Bytes.wrap(Hashes.hash160(id.toArray())));
+    }
+
+    /** Empty: where the channel closes to. */
+    public Optional<Bytes> walletScript = Optional.empty();
+    /** Whether the wallet does not say where it is paid. */
+    public boolean walletIsSilent;
+
+    public Context context(ChannelRef ref) {
+        return new Context(id, height, height + silentBlocks, followedSince, nowMs, nowMs, feeratePerKw, new Fees(),
+                CHAIN, policy, signing.apply(signer(ref)), new Key(), relay,
+                walletIsSilent ? Optional.empty() : walletScript.or(() -> Optional.of(closeScript(ref))),
+                cltvExpiryDelta, room);
+    }
+
+    /** One estimate for six blocks to a week, unless that for a day is another one. */
+    private final class Fees implements Context.Feerates {
+        @Override
+        public boolean areCurrent() {
+            return !feeratesAreOld;
+        }
+
+        @Override
+        public int feerateWithin(int blocks) {
+            int perKw = blocks < 6 ? Math.max(soonPerKw, feeratePerKw)
+                    : blocks >= 144 && dayPerKw != 0 ? dayPerKw
+                    : blocks < laterFrom || laterPerKw == 0 ? feeratePerKw : laterPerKw;
+            int target = blocks < 6 ? 2 : blocks < 12 ? 6 : blocks < 144 ? 12 : Integer.MAX_VALUE;
+            return Math.max(Math.max(blocks < 1008 ? perKw : weeklyPerKw, mempoolMinimum),
+                    new FullBlocks(blocksAsked).leastWithin(target));
+        }
+
+        @Override
+        public int mempoolMinimum() {
+            return mempoolMinimum;
+        }
+
+        @Override
+        public long claimSat(long ownWeight) {
+            return claimSat;
+        }
+
+        @Override
+        public long admittedWeight() {
+            return admittedWeight.getAsLong();
+        }
+    }
+
+    /** As after a restart, or many thousands of others. */
+    public void forgetOnions() {
+        onions.clear();
+    }
+
+    /** Remembers onions as the node will: durably, whatever crashes. */
+    private final class Key implements Context.NodeKey {
+        @Override
+        public PeelResult peel(ChannelRef incoming, long htlcId, Bytes onion, Bytes32 paymentHash,
+                Optional<PublicKey> pathKey) {
+            Seen here = new Seen(incoming, htlcId);
+            Seen first = onions.putIfAbsent(onion, here);
+            if (first != null && !first.equals(here)) {
+                return new PeelResult.BadOnion(FailureMessage.INVALID_ONION_HMAC, Hashes.sha256(onion.toArray()));
+            }
+            return peelAccepted(onion, paymentHash, pathKey);
+        }
+
+        @Override
+        public PeelResult peelAccepted(Bytes onion, Bytes32 paymentHash, Optional<PublicKey> pathKey) {
+            return OnionPeeler.peel(key, onion, paymentHash, pathKey);
+        }
+
+        @Override
+        public Optional<RouteBlinding.Unblinded> unblind(PublicKey pathKey, Bytes encrypted) {
+            return RouteBlinding.unblind(key, pathKey, encrypted);
+        }
+
+        @Override
+        public Signature signChannelAnnouncement(ChannelAnnouncement announcement) {
+            return new LocalNodeSigner(key).signChannelAnnouncement(announcement);
+        }
+    }
+
+    /** A policy with a delay that need not be mined for long. */
+    public static ChannelPolicy shortDelay() {
+        return shortDelay(ChannelPolicy.DEFAULT.buriedDepth());
+    }
+
+    static ChannelPolicy shortDelay(int buriedDepth) {
+        ChannelPolicy d = ChannelPolicy.DEFAULT;
+        return new ChannelPolicy(d.dustLimitSat(), d.reservePerMillion(), d.maxHtlcValueInFlightPerMillion(),
+                d.htlcMinimumMsat(), SHORT_DELAY, d.maxToSelfDelay(), d.maxAcceptedHtlcs(), d.minimumDepth(),
+                d.minFundingSat(), d.maxFundingSat(), d.maxDustExposureMsat(), d.fulfillSafetyBlocks(),
+                d.offeredGraceBlocks(), d.failUpstreamBlocks(), buriedDepth, d.minFeeratePerKw(),
+                d.maxFeeratePerKw(), d.announceDepth(), d.claimReserveSat(), d.trustsWithoutAnchors());
+    }
+
+    /** A relay that carries everything to one channel until that has refused. */
+    public static Relay always(ChannelRef outgoing) {
+        return (incoming, payload, refused, height) -> refused.contains(outgoing)
+                ? new Relay.Choice.Decline(new FailureMessage.UnknownNextPeer())
+                : new Relay.Choice.Via(outgoing);
+    }
+
+    public static Relay first(List<ChannelRef> outgoing) {
+        return (incoming, payload, refused, height) -> outgoing.stream().filter(ref -> !refused.contains(ref))
+                .<Relay.Choice>map(Relay.Choice.Via::new).findFirst()
+                .orElse(new Relay.Choice.Decline(new FailureMessage.UnknownNextPeer()));
+    }
+
+    @Override
+    public String toString() {
+        return String.valueOf((char) ('A' + index));
+    }
+}

@@ -1,0 +1,61 @@
+package lnhub.protocol.channel.simulation;
+
+import java.util.List;
+import lnhub.protocol.channel.kit.Ledgerbook;
+import lnhub.protocol.channel.kit.TestNode;
+import lnhub.protocol.transactions.Interpreter;
+
+/**
+ * What honest nodes pay for their claims while there is room in every block: about what the next block costs, and more
+ * only for what somebody else could take, a part of it. Losing to miners is losing, too.
+ */
+public final class CalmFees {
+    private static final long TIMES_NEXT_BLOCK = 5;
+    private static final long SHARE_OF_STAKE = 10;
+
+    private final Ledgerbook book;
+
+    private CalmFees(Ledgerbook book) {
+        this.book = book;
+    }
+
+    public static void check(ChainSimulation simulation) {
+        boolean calm = switch (simulation.weather) {
+            case FAIR, POOR, SLEEPY, LAGGING -> true;
+            case DEAR, SLOW, SPENDTHRIFT -> false;
+        };
+        if (calm) {
+            CalmFees fees = new CalmFees(simulation.chain.book);
+            simulation.nodes.stream().filter(simulation::isHonest).forEach(node -> fees.check(node.keys));
+        }
+    }
+
+    private void check(TestNode node) {
+        List<Ledgerbook.Mined> claims = book.chain().stream().filter(mined -> !isCommitment(mined)
+                && book.isMadeBy(mined.transaction().txid(), node)).toList();
+        for (Ledgerbook.Mined claim : claims) {
+            long paidSat = book.feeSat(claim.transaction());
+            long takenSat = book.takenSat(node, claim.transaction());
+            long nextBlockSat = weight(claim) * node.feeratePerKw / 1000;
+            if (paidSat > TIMES_NEXT_BLOCK * nextBlockSat + takenSat / SHARE_OF_STAKE) {
+                Invariants.fail("claims are cheap in a calm mempool", node + " paid " + paidSat + " sat to take "
+                        + takenSat + " at height " + claim.height() + "; the next block cost " + nextBlockSat);
+            }
+        }
+    }
+
+    private boolean isCommitment(Ledgerbook.Mined mined) {
+        return mined.transaction().inputs().stream().anyMatch(input -> book.isFunding(input.outPoint()));
+    }
+
+    /** With that of a commitment in the same block, which it may have paid for. */
+    private long weight(Ledgerbook.Mined claim) {
+        return weight(List.of(claim)) + weight(book.chain().stream().filter(other -> other.height() == claim.height()
+                && isCommitment(other) && claim.transaction().inputs().stream().anyMatch(input ->
+                        input.outPoint().txid().equals(other.transaction().txid()))).toList());
+    }
+
+    private static long weight(List<Ledgerbook.Mined> all) {
+        return all.stream().mapToLong(mined -> Interpreter.parse(mined.raw()).weight()).sum();
+    }
+}

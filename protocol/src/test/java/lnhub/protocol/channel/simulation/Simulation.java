@@ -1,0 +1,394 @@
+package lnhub.protocol.channel.simulation;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Decision;
+import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.kit.End;
+import lnhub.protocol.channel.kit.Entity;
+import lnhub.protocol.channel.kit.Journal;
+import lnhub.protocol.channel.kit.Onions;
+import lnhub.protocol.channel.kit.TestNode;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ChannelMessage;
+import lnhub.protocol.wire.ErrorMessage;
+import lnhub.protocol.wire.Message;
+import lnhub.protocol.wire.MessageCodec;
+
+/**
+ * Nodes with pure channels under a schedule of faults: messages are late, mail between the channels of a node is late,
+ * repeated, lost or reordered, processes die between persisting and acting, connections break and are noticed late,
+ * processes that were taken for dead wake up, some with their connections. {@link Invariants} hold after every step,
+ * {@link Quiescence} at the end.
+ */
+class Simulation {
+    private static final int[] FEERATES = {500, 1_000, 2_500, 5_000};
+    private static final int[] DEATHS_PER_MILLE = {0, 4, 10, 25};
+
+    final Schedule schedule;
+    final Topology topology;
+    public final List<SimNode> nodes = new ArrayList<>();
+    final List<Cable> cables = new ArrayList<>();
+    final List<Payment> payments = new ArrayList<>();
+    final Invariants invariants;
+    final Fault fault;
+    private final Map<Bytes32, Payment> byHash = new LinkedHashMap<>();
+    private final Map<SimNode, Map<Bytes32, ChannelRef>> refs = new HashMap<>();
+    final Sleepers sleepers = new Sleepers(this);
+    private final Postman postman;
+    int paymentsLeft;
+    private int blocksLeft = 4;
+    private final boolean closes;
+    /** How often, in a thousand, a process dies with a command, before or after it is durable. */
+    private final int deathsPerMille;
+    boolean calm;
+
+    Simulation(Schedule schedule, Fault fault) {
+        this.schedule = schedule;
+        this.fault = fault;
+        this.topology = Topology.random(schedule);
+        this.paymentsLeft = 2 + schedule.below(7);
+        this.closes = schedule.percent(25);
+        this.postman = new Postman(this, schedule.percent(40));
+        this.deathsPerMille = DEATHS_PER_MILLE[schedule.below(DEATHS_PER_MILLE.length)];
+        this.invariants = new Invariants(this::preimage, 20);
+        for (int i = 0; i < topology.nodes(); i++) {
+            nodes.add(new SimNode(new TestNode(i), byHash));
+        }
+        for (Topology.Edge edge : topology.edges()) {
+            add(nodes.get(edge.funder()), edge);
+            add(nodes.get(edge.fundee()), edge);
+        }
+        for (int a = 0; a < nodes.size(); a++) {
+            for (int b = a + 1; b < nodes.size(); b++) {
+                List<Topology.Edge> between = topology.between(a, b);
+                if (!between.isEmpty()) {
+                    cables.add(new Cable(nodes.get(a), nodes.get(b), between));
+                }
+            }
+        }
+    }
+
+    private void add(SimNode node, Topology.Edge edge) {
+        Journal journal = edge.journal(node.keys);
+        Entity entity = new Entity(journal, fault);
+        node.entities.put(journal.ref, entity);
+        node.edges.put(journal.ref, edge);
+        refs.computeIfAbsent(node, n -> new HashMap<>())
+                .put(((Live) entity.state).funded().params().channelId(), journal.ref);
+        invariants.watch(journal);
+    }
+
+    private Optional<Bytes32> preimage(Bytes32 hash) {
+        return Optional.ofNullable(byHash.get(hash)).map(payment -> Onions.preimage(payment.number));
+    }
+
+    /** Runs the whole schedule. @throws AssertionError when an invariant is broken */
+    void run() {
+        Quiescence quiescence = new Quiescence(this);
+        cables.stream().filter(cable -> schedule.percent(80)).forEach(this::plug);
+        int steps = 100 + schedule.below(250);
+        for (int i = 0; i < steps; i++) {
+            schedule.nextStep();
+            step();
+            nodes.forEach(node -> node.entities.values().forEach(entity ->
+                    Invariants.bounded(entity, payments.size())));
+        }
+        calm = true;
+        cables.stream().filter(cable -> !cable.late.isEmpty()).forEach(this::unplug);
+        sleepers.wakeAll();
+        nodes.forEach(node -> List.copyOf(node.entities.values()).stream().filter(Entity::isStale)
+                .forEach(entity -> crash(node, entity)));
+        conclude(quiescence);
+    }
+
+    void conclude(Quiescence quiescence) {
+        quiescence.reach();
+        quiescence.check();
+        nodes.forEach(this::crashNode);
+        quiescence.reach();
+        quiescence.check();
+    }
+
+    void step() {
+        int dice = schedule.below(100);
+        if (dice < 45) {
+            deliverAny();
+        } else if (dice < 78) {
+            postman.deliverAny();
+        } else if (dice < 84) {
+            pay();
+        } else if (dice < 90) {
+            plug();
+        } else {
+            mischief(dice - 90);
+        }
+    }
+
+    private void mischief(int dice) {
+        SimNode node = schedule.pick(nodes);
+        Entity entity = schedule.pick(List.copyOf(node.entities.values()));
+        switch (dice) {
+            case 0 -> unplug(schedule.pick(cables));
+            case 1 -> {
+                sleepers.fallAsleep(node, entity, Optional.empty());
+                crash(node, entity);
+            }
+            case 2 -> {
+                rarely(20, () -> crashNode(node));
+                rarely(60, () -> sleepers.freeze(node, cableOf(node, entity.ref())));
+            }
+            case 3, 4 -> tick(node);
+            case 5 -> handle(node, entity, new Command.ChangeFeerate(FEERATES[schedule.below(FEERATES.length)]));
+            case 6 -> rarely(50, this::block);
+            case 7, 8 -> rarely(sleepers.isEmpty() ? 0 : 100, sleepers::wakeAny);
+            default -> rarely(closes ? 30 : 0, () -> handle(node, entity, new Command.Close()));
+        }
+    }
+
+    private void rarely(int chance, Runnable action) {
+        if (schedule.percent(chance)) {
+            action.run();
+        }
+    }
+
+    // --- the world ---
+
+    private void pay() {
+        if (paymentsLeft > 0) {
+            paymentsLeft--;
+            Payment payment = Payment.random(payments.size() + 1, nodes, topology, schedule, finalExpiry());
+            payment.preimageStays = invariants.onChain;
+            payments.add(payment);
+            byHash.put(payment.offer.paymentHash(), payment);
+            SimNode payer = nodes.stream().filter(n -> n.entities.containsKey(payment.first)).findFirst().orElseThrow();
+            payer.payments.put(payment.origin, payment);
+            payer.mail.add(payment.mail());
+            schedule.trace(() -> payer + " starts " + payment + " to " + payment.payee);
+        }
+    }
+
+    /** cltv_expiry of the last HTLC of a payment that begins now. */
+    long finalExpiry() {
+        return TestNode.HEIGHT + 400;
+    }
+
+    void block() {
+        if (blocksLeft > 0) {
+            blocksLeft--;
+            for (SimNode node : nodes) {
+                node.keys.height++;
+                List.copyOf(node.entities.values()).forEach(entity ->
+                        handle(node, entity, new Command.NewBlock(node.keys.height)));
+            }
+        }
+    }
+
+    /** Whatever is owed is repeated. */
+    void tick(SimNode node) {
+        node.offerAgain();
+        List.copyOf(node.entities.values()).forEach(entity -> handle(node, entity, new Command.PayDebts()));
+    }
+
+    // --- connections ---
+
+    void plug() {
+        List<Cable> down = cables.stream().filter(cable -> !cable.up && isUsable(cable)).toList();
+        if (!down.isEmpty()) {
+            plug(schedule.pick(down));
+        }
+    }
+
+    /** Whether both of its ends are there. */
+    boolean isUsable(Cable cable) {
+        return true;
+    }
+
+    void plug(Cable cable) {
+        schedule.trace(() -> cable + " connects");
+        cable.up = true;
+        tellBoth(cable, new Command.Connected(TestNode.ALL_FEATURES), 100);
+    }
+
+    /** The connection breaks; not everybody notices before the next one. */
+    void unplug(Cable cable) {
+        schedule.trace(() -> cable + " breaks");
+        cable.cut();
+        tellBoth(cable, new Command.Disconnected(), calm ? 100 : 75);
+    }
+
+    private void tellBoth(Cable cable, Command command, int chance) {
+        for (Topology.Edge edge : cable.edges) {
+            for (SimNode node : List.of(cable.a, cable.b)) {
+                if (schedule.percent(chance)) {
+                    handle(node, node.entities.get(node.keys.ref(edge.index())), command);
+                }
+            }
+        }
+    }
+
+    private void deliverAny() {
+        List<Cable> busy = cables.stream()
+                .filter(cable -> !cable.to(cable.a).isEmpty() || !cable.to(cable.b).isEmpty()).toList();
+        if (!busy.isEmpty()) {
+            Cable cable = schedule.pick(busy);
+            boolean toA = cable.to(cable.b).isEmpty() || !cable.to(cable.a).isEmpty() && schedule.percent(50);
+            deliver(cable, toA ? cable.a : cable.b);
+        }
+    }
+
+    void deliver(Cable cable, SimNode to) {
+        Message message = End.decode(cable.to(to).remove());
+        if (message instanceof ChannelMessage channel) {
+            arrive(cable, to, channel.channelId(), new Command.FromPeer(channel));
+        } else if (message instanceof ErrorMessage error) {
+            arrive(cable, to, error.channelId(), new Command.PeerError("as told"));
+        }
+    }
+
+    private void arrive(Cable cable, SimNode to, Bytes32 channelId, Command command) {
+        Entity late = cable.late.get(refs.get(to).get(channelId));
+        if (late == null) {
+            handle(to, entityOf(to, channelId), command);
+        } else {
+            sleepers.handle(to, late, command);
+        }
+    }
+
+    private Entity entityOf(SimNode node, Bytes32 channelId) {
+        return node.entities.get(refs.get(node).get(channelId));
+    }
+
+    Cable cableOf(SimNode node, ChannelRef ref) {
+        return cables.stream().filter(cable -> cable.has(node) && cable.edges.contains(node.edges.get(ref)))
+                .findFirst().orElseThrow();
+    }
+
+    // --- entities ---
+
+    void open(SimNode node, SimNode.Mail mail) {
+        switch (mail) {
+            case SimNode.Mail.ToChannel(ChannelRef ref, Command command) ->
+                    handle(node, node.entities.get(ref), command);
+            case SimNode.Mail.ToNode note -> {
+                schedule.trace(() -> node + " gets " + note.effect());
+                node.receive(note);
+            }
+        }
+    }
+
+    void handle(SimNode node, Entity entity, Command command) {
+        if (node.entities.get(entity.ref()) != entity) {
+            return;
+        }
+        schedule.trace(() -> node + " " + entity.ref() + " " + entity.state.getClass().getSimpleName() + " "
+                + entity.link.phase() + " <- " + Trace.of(command));
+        if (!calm && schedule.below(1_000) < deathsPerMille) {
+            sleepers.fallAsleep(node, entity, Optional.of(command));
+            crash(node, entity);
+            return;
+        }
+        Decision decision = decided(entity.decide(command));
+        boolean crashes = !calm && decision instanceof Decision.Recorded
+                && schedule.below(1_000) < deathsPerMille;
+        if (fault == Fault.EFFECTS_FIRST) {
+            decision.effects().forEach(effect -> perform(node, entity, effect, true));
+            if (crashes) {
+                crash(node, entity);
+                return;
+            }
+        }
+        if (commit(node, entity, decision)) {
+            List<? extends Effect> effects = fault == Fault.EFFECTS_FIRST ? List.of() : decision.effects();
+            int performed = crashes ? schedule.below(effects.size() + 1) : effects.size();
+            effects.subList(0, performed).forEach(effect -> perform(node, entity, effect, true));
+            if (crashes) {
+                sleepers.fallAsleep(node, entity, Optional.empty());
+                crash(node, entity);
+            }
+        }
+    }
+
+    /** Who cannot append stops at once and is recovered. */
+    boolean commit(SimNode node, Entity entity, Decision decision) {
+        boolean done = entity.commit(decision);
+        if (done && decision instanceof Decision.Recorded recorded) {
+            schedule.trace(() -> "    records " + Trace.of(recorded.events()));
+            invariants.appended(entity.journal);
+            appended(node, entity);
+        }
+        if (!done) {
+            schedule.trace(() -> "    is fenced");
+            if (node.entities.get(entity.ref()) == entity) {
+                crash(node, entity);
+            }
+        }
+        return done;
+    }
+
+    /** What becomes of a decision on its way to the driver. */
+    Decision decided(Decision decision) {
+        return decision;
+    }
+
+    /** An event of this entity has just become durable. */
+    void appended(SimNode node, Entity entity) {
+    }
+
+    /** An effect that is for somebody in this node, or for the chain. */
+    void outside(SimNode node, Entity entity, Effect effect) {
+        Mailing.of(entity.ref(), effect).ifPresent(node.mail::add);
+    }
+
+    /** @param connected whether messages still have a way to the peer */
+    void perform(SimNode node, Entity entity, Effect effect, boolean connected) {
+        schedule.trace(() -> "    " + Trace.of(effect));
+        switch (effect) {
+            case Effect.Send send when connected -> send(node, entity, send.message());
+            case Effect.SendBinding send when connected -> send(node, entity, send.message());
+            case Effect.Disconnect disconnect -> disconnects(node, entity, disconnect.reason());
+            default -> outside(node, entity, effect);
+        }
+    }
+
+    private void send(SimNode node, Entity entity, Message message) {
+        invariants.sent(entity.journal, message);
+        cableOf(node, entity.ref()).send(node, MessageCodec.encode(message));
+    }
+
+    /** Between honest nodes that know all they have signed there is no reason to. */
+    void disconnects(SimNode node, Entity entity, String reason) {
+        Invariants.fail("no violation", reason);
+    }
+
+    /** The entity dies, and its connection. */
+    void crash(SimNode node, Entity entity) {
+        schedule.trace(() -> node + " " + entity.ref() + " dies");
+        recover(node, entity);
+        Cable cable = cableOf(node, entity.ref());
+        if (cable.up && !cable.late.containsKey(entity.ref())) {
+            unplug(cable);
+        }
+    }
+
+    /** The channel gets another incarnation. */
+    void recover(SimNode node, Entity entity) {
+        node.mail.removeIf(mail -> mail.ref().equals(entity.ref()) && (mail.isSign() || mail.isFromChain()));
+        node.entities.put(entity.ref(), new Entity(entity.journal, fault));
+    }
+
+    void crashNode(SimNode node) {
+        schedule.trace(() -> node + " dies");
+        List<Entity> all = List.copyOf(node.entities.values());
+        all.forEach(entity -> sleepers.fallAsleep(node, entity, Optional.empty()));
+        node.mail.clear();
+        all.forEach(entity -> crash(node, entity));
+    }
+}

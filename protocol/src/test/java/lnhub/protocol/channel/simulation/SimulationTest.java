@@ -1,0 +1,46 @@
+package lnhub.protocol.channel.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Seeded schedules of faults. {@code -Dsimulation.schedules=N} runs N of them; a failing one prints the command that
+ * replays it alone, with a trace.
+ */
+class SimulationTest {
+    private static final int DEFAULT_SCHEDULES = 200;
+    private static final int FEW_SCHEDULES = 100;
+
+    @Test
+    void survivesEverySchedule() {
+        String seed = System.getProperty("simulation.seed", "");
+        if (!seed.isBlank()) {
+            run(Long.parseLong(seed.strip()), true);
+            return;
+        }
+        int schedules = Integer.getInteger("simulation.schedules", DEFAULT_SCHEDULES);
+        List<int[]> counts = Seeds.run(0, schedules, number -> {
+            Simulation simulation = run(number, false);
+            return new int[] {simulation.payments.size(),
+                simulation.nodes.stream().mapToInt(node -> node.history.size()).sum()};
+        });
+        int payments = counts.stream().mapToInt(count -> count[0]).sum();
+        int forwards = counts.stream().mapToInt(count -> count[1]).sum();
+        System.out.println(schedules + " schedules: " + payments + " payments, " + forwards + " forwards paid");
+        // Schedules in which nothing gets through test little; a few of them may.
+        assertThat(forwards).isGreaterThanOrEqualTo((schedules - FEW_SCHEDULES) / 3);
+    }
+
+    private static Simulation run(long seed, boolean printing) {
+        Simulation simulation = new Simulation(new Schedule(seed, printing), Fault.NONE);
+        try {
+            simulation.run();
+            return simulation;
+        } catch (AssertionError | RuntimeException broken) {
+            throw new AssertionError(broken.getMessage() + "\nreplay: mvn -pl protocol test -Dtest=SimulationTest"
+                    + " -Dsimulation.seed=" + seed, broken);
+        }
+    }
+}
