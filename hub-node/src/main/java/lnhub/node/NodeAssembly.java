@@ -18,7 +18,6 @@ import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.node.NodeActors;
 import lnhub.actors.node.NodeSettings;
-import lnhub.actors.peer.InitMessages;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
 import lnhub.actors.services.NodeFacts;
@@ -82,7 +81,7 @@ final class NodeAssembly {
         PublicKey nodeId = actors.nodeId();
         List<String> hosts = settings.addresses().isEmpty() ? List.of(NodeFile.text(lightning)) : settings.addresses();
         NodeApi api = actors.api(new NodeFacts(nodeId, VERSION, settings.network(), network, settings.chainHash(),
-                hosts.stream().map(host -> nodeId + "@" + host).toList(), InitMessages.OURS, settings.channels(),
+                hosts.stream().map(host -> nodeId + "@" + host).toList(), actors::features, settings.channels(),
                 settings.clock()), keptBackup, stop);
         actors.startFeeEngine(api);
         return api;

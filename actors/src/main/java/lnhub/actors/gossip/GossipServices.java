@@ -24,7 +24,7 @@ import lnhub.routing.gossip.GossipRules;
  *
  * @param signer signs our updates and announcements
  * @param rules the chain and what is accepted
- * @param features of our node_announcement
+ * @param features of our node_announcement, as they are now
  * @param portrait the rest of it, as it is now
  * @param judges where signatures are verified: one turn at a time, so a single thread is all it uses
  * @param graph where the result can be read
@@ -33,8 +33,9 @@ import lnhub.routing.gossip.GossipRules;
  * @param isOurs whether a channel of ours has this id, even one that has not woken up
  * @param store where the graph outlasts a stop
  */
-public record GossipServices(NodeSigner signer, GossipRules rules, Features features, Supplier<NodePortrait> portrait,
-        Chain chain, Clock clock, GossipLimits limits, Executor judges, GraphView graph,
+public record GossipServices(NodeSigner signer, GossipRules rules, Supplier<Features> features,
+        Supplier<NodePortrait> portrait, Chain chain, Clock clock, GossipLimits limits, Executor judges,
+        GraphView graph,
         UnaryOperator<ShortChannelId> channelIds, BooleanSupplier mayBeReplaced, Predicate<ShortChannelId> isOurs,
         Optional<GraphStore> store) {
 
@@ -48,7 +49,7 @@ public record GossipServices(NodeSigner signer, GossipRules rules, Features feat
     public GossipServices(NodeSigner signer, GossipRules rules, Features features, Supplier<NodePortrait> portrait,
             Chain chain, Clock clock, GossipLimits limits, Executor judges, GraphView graph,
             UnaryOperator<ShortChannelId> channelIds, BooleanSupplier mayBeReplaced) {
-        this(signer, rules, features, portrait, chain, clock, limits, judges, graph, channelIds, mayBeReplaced,
+        this(signer, rules, () -> features, portrait, chain, clock, limits, judges, graph, channelIds, mayBeReplaced,
                 id -> false, Optional.empty());
     }
 

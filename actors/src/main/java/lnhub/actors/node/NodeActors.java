@@ -119,8 +119,8 @@ import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.FundeeTerms;
-import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.ChannelSigner;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
@@ -131,6 +131,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.OpenChannel;
 import lnhub.routing.fees.FeeSettings;
 import lnhub.routing.gossip.GossipRules;
@@ -295,13 +296,18 @@ public final class NodeActors {
         feeds.payments().tell(payment);
     }
 
+    /** What this node offers in init and node_announcement; it grows when a cluster version is committed. */
+    public Features features() {
+        return InitMessages.offered(AkkaKryoSerializer.registry(system).clusterVersion());
+    }
+
     private GossipServices gossipServices(KryoCodec codec) throws SQLException {
         Set<ShortChannelId> atStart = tables.shortChannelIds();
         Duration interval = settings.gossipInterval();
         return new GossipServices(nodeSigner,
                 GossipRules.standard(settings.chainHash(), nodeId)
                         .withConfirmations(settings.channels().announceDepth()),
-                InitMessages.OURS, portrait::now, outside.chain(), settings.clock(),
+                this::features, portrait::now, outside.chain(), settings.clock(),
                 GossipLimits.standard().with(interval, interval.multipliedBy(10)),
                 system.dispatchers().lookup(BLOCKING), graph, id -> directory.idOf(id), outside.mayBeReplaced(),
                 id -> atStart.contains(id) || directory.get(id).isPresent(),
@@ -398,7 +404,7 @@ public final class NodeActors {
     }
 
     private Transport.Inbound greet(PeerConnection connection) {
-        ConnectionServices services = new ConnectionServices(InitMessages.OURS, settings.chainHash(), gossip,
+        ConnectionServices services = new ConnectionServices(features(), settings.chainHash(), gossip,
                 settings.heartbeat(), peerConnections, localEntities.waking()::connected, Optional.of(onionMessages));
         // Whoever remembers an actor that has ended keeps what it was made with: that must not be the connection.
         AtomicReference<PeerConnection> once = new AtomicReference<>(connection);

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.Init;
@@ -17,7 +18,7 @@ public final class InitMessages {
             Features.CHANNEL_TYPE, Features.PAYMENT_METADATA, Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA,
             Features.ONION_MESSAGES, Features.SCID_ALIAS, Features.ZEROCONF);
 
-    /** What this node offers: compulsory where a peer without it could not have a channel with us. */
+    /** What this node always offers: compulsory where a peer without it could not have a channel with us. */
     public static final Features OURS = Features.of(Features.DATA_LOSS_PROTECT, Features.UPFRONT_SHUTDOWN_SCRIPT + 1,
             Features.GOSSIP_QUERIES + 1, Features.VAR_ONION_OPTIN, Features.STATIC_REMOTEKEY,
             Features.PAYMENT_SECRET, Features.BASIC_MPP + 1, Features.LARGE_CHANNELS + 1, Features.ANCHORS + 1,
@@ -25,10 +26,18 @@ public final class InitMessages {
             Features.ROUTE_BLINDING + 1, Features.ATTRIBUTION_DATA + 1, Features.ONION_MESSAGES + 1,
             Features.SCID_ALIAS + 1, Features.ZEROCONF + 1);
 
+    /** Features whose messages or stored forms a process of the release before could not read. */
+    private static final Features SINCE_VERSION_2 = Features.EMPTY;
+
     /** Four times as far as any feature of a real node lies. */
     private static final int KEPT_BYTES = 1_024;
 
     private InitMessages() {
+    }
+
+    /** What this node offers now. A connection keeps what its init said, whatever is committed while it lasts. */
+    public static Features offered(ClusterVersion version) {
+        return version.allows(2) ? OURS.or(SINCE_VERSION_2) : OURS;
     }
 
     /** Why we cannot be this peer's peer, if so. */
