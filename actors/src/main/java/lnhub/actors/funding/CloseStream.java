@@ -178,7 +178,7 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             timers.startSingleTimer(new TooLate(), BEGUN_WITHIN);
         }
         if (asked) {
-            Command command = request.force() ? new Command.ForceClose("the operator asked for it")
+            Command command = request.force() ? new Command.ForceClose(OnChain.BY_OPERATOR)
                     : new Command.Close(request.feeratePerKw(), request.highestPerKw(),
                             deliveryScript(services, request));
             services.channels().entities().apply(channel.ref()).tell(new ChannelCommand.Ask(command,

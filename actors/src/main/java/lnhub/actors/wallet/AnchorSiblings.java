@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import lnhub.actors.chain.Chain;
-import lnhub.actors.chain.PayToAnchor;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.sweep.MempoolTx;
 import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.Truc;
 import lnhub.protocol.units.Bytes32;
 
 /**
@@ -51,7 +51,7 @@ final class AnchorSiblings {
 
     private static CompletionStage<List<MempoolTx>> children(Chain chain, OutPoint anchor) {
         return chain.spendableOutput(anchor).thenCompose(output -> output
-                .filter(found -> found.confirmations() == 0 && found.scriptPubkey().equals(PayToAnchor.SCRIPT))
+                .filter(found -> found.confirmations() == 0 && found.scriptPubkey().equals(Truc.ANCHOR_SCRIPT))
                 .map(_ -> MempoolConflicts.read(chain, IntStream.range(0, MAX_OUTPUTS)
                         .mapToObj(index -> new OutPoint(anchor.txid(), index)).collect(Collectors.toSet())))
                 .orElseGet(() -> CompletableFuture.completedFuture(List.of())));

@@ -1,5 +1,6 @@
 package lnhub.actors.wallet;
 
+import java.util.List;
 import java.util.Optional;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Unspent;
@@ -8,7 +9,9 @@ import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.sweep.Estimates;
 import lnhub.protocol.sweep.SweepRequest;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ChannelRef;
 
 /** 720 to 749, 840 to 846, 960 to 966 and others: what the owner of the wallet and those who ask it tell each other. */
 public final class WalletRegistrations {
@@ -30,6 +33,21 @@ public final class WalletRegistrations {
         }
     }
 
+    /** Before transactions of version 3. */
+    private record ChannelSweepsV1(ChannelRef channel, int height, Estimates estimates, Bytes script,
+            boolean needsUtxos, long admittedWeight, List<SweepRequest> requests,
+            List<ChannelSweeps.Attempt> attempts) {
+        static ChannelSweepsV1 of(ChannelSweeps now) {
+            return new ChannelSweepsV1(now.channel(), now.height(), now.estimates(), now.script(), now.needsUtxos(),
+                    now.admittedWeight(), now.requests(), now.attempts());
+        }
+
+        ChannelSweeps now() {
+            return new ChannelSweeps(channel, height, estimates, script, needsUtxos,
+                    UnsignedTransaction.DEFAULT_VERSION, admittedWeight, requests, attempts);
+        }
+    }
+
     private WalletRegistrations() {
     }
 
@@ -42,7 +60,9 @@ public final class WalletRegistrations {
     private static void sweeps(KryoRegistry.Builder table) {
         table.register(960, WalletRequest.Sweep.class, 1);
         table.register(961, WalletAnswer.Orders.class, 1);
-        table.register(962, ChannelSweeps.class, 1);
+        table.register(962, ChannelSweeps.class, 2)
+                .former(ChannelSweeps.class, 1, ChannelSweepsV1.class, ChannelSweepsV1::now)
+                .since(2, ChannelSweeps.class, ChannelSweepsV1::of);
         table.register(963, ChannelSweeps.Attempt.class, 1);
         table.register(964, SweepRequest.class, 1);
         table.register(965, SweepRequest.Parent.class, 1);

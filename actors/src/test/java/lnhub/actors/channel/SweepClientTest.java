@@ -19,6 +19,7 @@ import lnhub.protocol.sweep.Estimates;
 import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -49,7 +50,8 @@ class SweepClientTest {
 
     private static ChannelSweeps list(int height, boolean needsUtxos) {
         return new ChannelSweeps(CHANNEL, height, Estimates.of(_ -> 1_000, 253),
-                Bytes.fromHex("0014" + "11".repeat(20)), needsUtxos, 0, List.of(new SweepRequest(OUTPUT, 0, 500_000,
+                Bytes.fromHex("0014" + "11".repeat(20)), needsUtxos, UnsignedTransaction.DEFAULT_VERSION, 0,
+                List.of(new SweepRequest(OUTPUT, 0, 500_000,
                         500_000, 500_000, 320, 0, height + 100, Optional.empty())), List.of());
     }
 

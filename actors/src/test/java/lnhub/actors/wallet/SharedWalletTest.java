@@ -31,6 +31,7 @@ import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -76,6 +77,7 @@ class SharedWalletTest {
     /** Each HTLC has a transaction and a UTXO of its own. */
     private static ChannelSweeps sweeps(int htlcs) {
         return new ChannelSweeps(new ChannelRef(PURPOSE), 900_000, new Estimates(2_500, 1_000, 500, 253), SCRIPT, true,
+                UnsignedTransaction.DEFAULT_VERSION,
                 1_000_000, IntStream.range(0, htlcs).mapToObj(i -> new SweepRequest(outPoint(i), i, 10_000_000,
                         5_000_000, 0, 706, 900_000, 900_080, Optional.empty())).toList(),
                 IntStream.range(0, htlcs).mapToObj(i -> new ChannelSweeps.Attempt(PURPOSE, List.of(outPoint(i)),

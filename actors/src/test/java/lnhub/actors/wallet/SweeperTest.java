@@ -26,6 +26,7 @@ import lnhub.protocol.sweep.Estimates;
 import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -93,7 +94,8 @@ class SweeperTest {
     }
 
     private static ChannelSweeps list(int channel, List<SweepRequest> requests, ChannelSweeps.Attempt... attempts) {
-        return new ChannelSweeps(new ChannelRef(id(channel)), HEIGHT, Estimates.of(_ -> 2_500, 253), SCRIPT, true, 0,
+        return new ChannelSweeps(new ChannelRef(id(channel)), HEIGHT, Estimates.of(_ -> 2_500, 253), SCRIPT, true,
+                UnsignedTransaction.DEFAULT_VERSION, 0,
                 requests, List.of(attempts));
     }
 

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import lnhub.actors.chain.ChainException;
-import lnhub.actors.chain.PayToAnchor;
 import lnhub.actors.chain.Published;
+import lnhub.protocol.transactions.Truc;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -24,7 +24,7 @@ public final class ZeroFeeRelayCheck {
      * first: any other refusal than for that input is one of policy. No call shows Knots' -permitephemeral.
      */
     private static final Bytes PROBE = Bytes.fromHex("03000000" + "01" + "01".repeat(32) + "00000000" + "00"
-            + "fdffffff" + "02" + "0100000000000000" + "04" + PayToAnchor.SCRIPT.toHex()
+            + "fdffffff" + "02" + "0100000000000000" + "04" + Truc.ANCHOR_SCRIPT.toHex()
             + "a086010000000000" + "160014" + "01".repeat(20) + "00000000");
 
     private ZeroFeeRelayCheck() {

@@ -16,8 +16,8 @@ import fr.acinq.bitcoin.TxHash;
 import fr.acinq.bitcoin.TxIn;
 import fr.acinq.bitcoin.TxOut;
 import java.util.List;
-import lnhub.actors.chain.PayToAnchor;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.transactions.Truc;
 import lnhub.protocol.units.Bytes;
 
 /** Coins of one well-known P2WPKH key, and transactions that spend them, made by bitcoin-kmp and not by our wallet. */
@@ -70,7 +70,7 @@ public final class TestMoney {
     /** Like a zero-fee commitment: the key's output 0, and a P2A anchor as output 1. */
     public static Transaction withAnchor(Transaction coin, long anchorSat, long feeSat) {
         long restSat = coin.txOut.getFirst().amount.toLong() - anchorSat - feeSat;
-        return sign(unsigned(3, 0, REPLACEABLE, coin, pay(restSat), pay(anchorSat, PayToAnchor.SCRIPT)), coin);
+        return sign(unsigned(3, 0, REPLACEABLE, coin, pay(restSat), pay(anchorSat, Truc.ANCHOR_SCRIPT)), coin);
     }
 
     /** An unsigned input that spends a parent's output 0. */

@@ -22,6 +22,7 @@ import lnhub.protocol.sweep.Estimates;
 import lnhub.protocol.sweep.MempoolTx;
 import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.ChannelRef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,7 +207,8 @@ abstract class ZeroFeeContract extends PackageContract {
                 FULL_ANCHOR_SAT, 165, 0, SweepRequest.NO_DEADLINE,
                 Optional.of(new SweepRequest.Parent(parent.weight(), 0, 0, 0, 0, 0)));
         return get(MempoolConflicts.of(chain, List.of(new ChannelSweeps(new ChannelRef(TestMoney.txid(parent)), 0,
-                Estimates.of(_ -> 2_500, 253), TestMoney.SCRIPT, true, 0, List.of(request), List.of())), wallet));
+                Estimates.of(_ -> 2_500, 253), TestMoney.SCRIPT, true, UnsignedTransaction.DEFAULT_VERSION, 0,
+                List.of(request), List.of())), wallet));
     }
 
     @Test

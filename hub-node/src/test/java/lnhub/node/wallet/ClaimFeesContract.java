@@ -39,6 +39,7 @@ import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -414,7 +415,8 @@ abstract class ClaimFeesContract extends WalletFixture {
         ChannelSweeps list = list(htlc(HTLC_SAT), HTLC_SAT, 1_000, List.of());
         assertThat(get(sweeper.sweep(list))).hasSize(1);
         balance(0, 0, 100_000);
-        get(sweeper.sweep(new ChannelSweeps(list.channel(), list.height(), list.estimates(), list.script(), true, 0,
+        get(sweeper.sweep(new ChannelSweeps(list.channel(), list.height(), list.estimates(), list.script(), true,
+                UnsignedTransaction.DEFAULT_VERSION, 0,
                 List.of(), List.of())));
         balance(100_000, 0, 0);
     }
@@ -432,7 +434,8 @@ abstract class ClaimFeesContract extends WalletFixture {
         // As in an HTLC transaction, its amount goes on to an output of its own.
         int weight = HTLC_INPUT_WEIGHT + 4 * (8 + 1 + FUNDING.length());
         return new ChannelSweeps(new ChannelRef(htlc.txid()), height, Estimates.of(blocks -> estimatePerKw, 253),
-                get(wallet.closingScript()), true, 0, List.of(new SweepRequest(htlc, 0, amountSat, amountSat / 2, 0,
+                get(wallet.closingScript()), true, UnsignedTransaction.DEFAULT_VERSION, 0,
+                List.of(new SweepRequest(htlc, 0, amountSat, amountSat / 2, 0,
                         weight, 0, height + 40, Optional.empty())), attempts);
     }
 

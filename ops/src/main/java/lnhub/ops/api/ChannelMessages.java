@@ -83,6 +83,7 @@ final class ChannelMessages {
         return switch (format) {
             case CommitmentFormat.StaticRemoteKey _ -> CommitmentType.STATIC_REMOTE_KEY;
             case CommitmentFormat.Anchors _ -> CommitmentType.ANCHORS;
+            case CommitmentFormat.ZeroFee _ -> CommitmentType.ZERO_FEE_COMMITMENTS;
         };
     }
 

@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.transactions.CommitmentFormat;
 
 /**
  * What the operator asks of the peer in one channel that it opens, in place of what {@link ChannelPolicy} asks in all
@@ -48,13 +49,13 @@ public record FundeeTerms(int toSelfDelay, long reserveSat, long maxHtlcValueInF
                 : Optional.of(what + " must be " + smallest + " to " + largest + ", and is " + value);
     }
 
-    public SideParams in(SideParams usual, long fundingSat) {
+    public SideParams in(CommitmentFormat format, SideParams usual, long fundingSat) {
         long slots = Math.min(usual.maxAcceptedHtlcs(), Math.max(FEWEST_SLOTS, fundingSat / SAT_PER_SLOT));
         return new SideParams(usual.basepoints(), usual.dustLimitSat(),
                 either(maxHtlcValueInFlightMsat, usual.maxHtlcValueInFlightMsat()),
                 either(reserveSat, usual.channelReserveSat()), either(htlcMinimumMsat, usual.htlcMinimumMsat()),
                 (int) either(toSelfDelay, usual.toSelfDelay()),
-                (int) either(maxAcceptedHtlcs, slots), usual.upfrontShutdownScript());
+                (int) Math.min(either(maxAcceptedHtlcs, slots), format.maxHtlcs()), usual.upfrontShutdownScript());
     }
 
     public int minimumDepth(ChannelPolicy policy) {

@@ -28,6 +28,8 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         List<Long> resolved, List<Long> failed, List<PublishedClaim> claims) implements Live {
     /** The reason where what is published is what a block had, and no commitment of ours. Journals have these words. */
     public static final String REPEATED = "a reorganisation removed its close, which is published again";
+    /** The reason of a force close that the operator has asked for. Journals have these words too. */
+    public static final String BY_OPERATOR = "the operator asked for it";
     /** What a transaction ends with: to apply an event must not fail, so none is parsed. */
     private static final Bytes NO_LOCK_TIME = Bytes.fromHex("00000000");
 

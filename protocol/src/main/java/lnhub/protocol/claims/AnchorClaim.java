@@ -2,14 +2,16 @@ package lnhub.protocol.claims;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import lnhub.protocol.transactions.Commitment;
+import lnhub.protocol.transactions.CommitmentOutput;
 import lnhub.protocol.transactions.CommitmentScripts;
 import lnhub.protocol.transactions.Op;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.transactions.Trimming;
+import lnhub.protocol.transactions.Truc;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 
 /**
  * The spending of our anchor while the commitment waits to be confirmed, which pays for both (BOLT 3, "to_local_anchor
@@ -19,22 +21,32 @@ public final class AnchorClaim {
     private AnchorClaim() {
     }
 
-    /**
-     * Empty when the commitment has no anchor of ours.
-     *
-     * @param ours whether it is our commitment or the peer's
-     */
-    public static Optional<Claim> of(FundedChannel channel, Commitment commitment, boolean ours) {
-        OptionalInt index = ours ? commitment.holderAnchorOutput() : commitment.otherAnchorOutput();
-        return index.isEmpty() ? Optional.empty()
-                : Optional.of(of(channel, new OutPoint(commitment.txid(), index.getAsInt())));
+    /** Of our commitment or the peer's. Empty when it has no anchor that we can spend. */
+    public static Optional<Claim> of(FundedChannel channel, ChainTransaction commitment) {
+        return of(channel, commitment.txid(), commitment.outputs());
     }
 
-    /** The same of a commitment that only the chain shows. */
-    public static Optional<Claim> of(FundedChannel channel, ChainTransaction commitment) {
-        Bytes script = Op.p2wsh(CommitmentScripts.anchor(channel.local().holderFundingKey()));
-        int index = commitment.outputs().stream().map(TransactionOutput::scriptPubkey).toList().indexOf(script);
-        return index < 0 ? Optional.empty() : Optional.of(of(channel, commitment.outPoint(index)));
+    /** The same of one that we have built. */
+    public static Optional<Claim> of(FundedChannel channel, Commitment commitment) {
+        return of(channel, commitment.txid(), commitment.outputs().stream().map(CommitmentOutput::output).toList());
+    }
+
+    private static Optional<Claim> of(FundedChannel channel, Bytes32 txid, List<TransactionOutput> outputs) {
+        Bytes script = CommitmentScripts.anchor(channel.local().holderFundingKey());
+        return switch (channel.format().anchorOutputs()) {
+            case NONE -> Optional.empty();
+            case ONE_PER_SIDE -> indexOf(Op.p2wsh(script), outputs).map(index -> new Claim(Claim.Kind.ANCHOR,
+                    new OutPoint(txid, index), Trimming.ANCHOR_SAT, script, Claim.REPLACEABLE, 0, 0, Claim.NO_DEADLINE,
+                    new SigningKey.Funding(), InputWitness.of(script), Optional.empty()));
+            case SHARED -> indexOf(Truc.ANCHOR_SCRIPT, outputs).map(index -> new Claim(Claim.Kind.ANCHOR,
+                    new OutPoint(txid, index), outputs.get(index).amountSat(), Bytes.EMPTY, Claim.REPLACEABLE, 0, 0,
+                    Claim.NO_DEADLINE, new SigningKey.None(), InputWitness.of(), Optional.empty(), Truc.VERSION));
+        };
+    }
+
+    private static Optional<Integer> indexOf(Bytes scriptPubkey, List<TransactionOutput> outputs) {
+        return Optional.of(outputs.stream().map(TransactionOutput::scriptPubkey).toList().indexOf(scriptPubkey))
+                .filter(index -> index >= 0);
     }
 
     /**
@@ -48,11 +60,5 @@ public final class AnchorClaim {
                         .of(commitment, kind.number(), List.of(), 0).claims().stream().findFirst()))
                 .map(ours -> new Claim(Claim.Kind.ANCHOR, ours.outPoint(), ours.amountSat(), ours.scriptCode(),
                         Claim.REPLACEABLE, 0, 0, Claim.NO_DEADLINE, ours.key(), ours.witness(), Optional.empty()));
-    }
-
-    private static Claim of(FundedChannel channel, OutPoint anchor) {
-        Bytes script = CommitmentScripts.anchor(channel.local().holderFundingKey());
-        return new Claim(Claim.Kind.ANCHOR, anchor, Trimming.ANCHOR_SAT, script, Claim.REPLACEABLE, 0, 0,
-                Claim.NO_DEADLINE, new SigningKey.Funding(), InputWitness.of(script), Optional.empty());
     }
 }

@@ -19,9 +19,11 @@ import lnhub.protocol.units.Bytes;
  *        {@code fromHeight} it is a race from the beginning
  * @param key signs the input
  * @param secondStage present for HTLC-timeout and HTLC-success transactions of our commitment
+ * @param version of the transaction that takes it
  */
 public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCode, int sequence, long lockTime,
-        long fromHeight, long deadline, SigningKey key, InputWitness witness, Optional<SecondStage> secondStage) {
+        long fromHeight, long deadline, SigningKey key, InputWitness witness, Optional<SecondStage> secondStage,
+        int version) {
     /** Nobody else can ever take the output. */
     public static final long NO_DEADLINE = Long.MAX_VALUE;
     /** No relative lock, nLockTime in force, replaceable (BIP 125). */
@@ -48,7 +50,7 @@ public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCo
         PENALTY_DELAYED,
         /** An HTLC output of a revoked commitment. */
         PENALTY_HTLC,
-        /** Our anchor on either commitment. */
+        /** Our anchor, or the shared one, on either commitment. */
         ANCHOR
     }
 
@@ -71,9 +73,25 @@ public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCo
         }
     }
 
+    /** For a transaction of version 2. */
+    public Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCode, int sequence, long lockTime,
+            long fromHeight, long deadline, SigningKey key, InputWitness witness, Optional<SecondStage> secondStage) {
+        this(kind, outPoint, amountSat, scriptCode, sequence, lockTime, fromHeight, deadline, key, witness, secondStage,
+                UnsignedTransaction.DEFAULT_VERSION);
+    }
+
+    boolean needsSignature() {
+        return !(key instanceof SigningKey.None);
+    }
+
+    /** The bytes of its serialised witness, at most. */
+    int witnessSize() {
+        return needsSignature() ? witness.maxSize() : 1;
+    }
+
     /** What the claim adds to a transaction's weight at most, with the output of its second stage. */
     public int weight() {
-        return INPUT_WEIGHT + witness.maxSize() + secondStage.map(SecondStage::weight).orElse(0);
+        return INPUT_WEIGHT + witnessSize() + secondStage.map(SecondStage::weight).orElse(0);
     }
 
     /** Whether a block of this height may contain the claim. */

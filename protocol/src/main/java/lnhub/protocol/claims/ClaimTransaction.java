@@ -3,10 +3,10 @@ package lnhub.protocol.claims;
 import java.util.ArrayList;
 import java.util.List;
 import lnhub.protocol.claims.ClaimRequest.Unconfirmed;
-import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.DerSignature;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.Truc;
 import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -29,7 +29,7 @@ public final class ClaimTransaction implements ClaimResult {
 
     private ClaimTransaction(ClaimRequest request, List<TransactionOutput> outputs, int weight, long feeSat) {
         this.request = request;
-        this.transaction = new UnsignedTransaction(UnsignedTransaction.DEFAULT_VERSION, inputs(request), outputs,
+        this.transaction = new UnsignedTransaction(request.claims().getFirst().version(), inputs(request), outputs,
                 lockTime(request));
         this.sighashes = transaction.sighashAll();
         this.weight = weight;
@@ -100,15 +100,21 @@ public final class ClaimTransaction implements ClaimResult {
     }
 
     private static ClaimResult checked(ClaimTransaction transaction) {
-        if (transaction.weight > MAX_STANDARD_WEIGHT) {
-            return new Refused("a weight of " + transaction.weight + ", at most " + MAX_STANDARD_WEIGHT
-                    + " are relayed", 0);
+        Claim first = transaction.claims().getFirst();
+        int maxWeight = maxWeight(first.version(), first.kind() == Claim.Kind.ANCHOR);
+        if (transaction.weight > maxWeight) {
+            return new Refused("a weight of " + transaction.weight + ", at most " + maxWeight + " are relayed", 0);
         }
         long budgetSat = transaction.request.budgetSat();
         return transaction.feeSat <= budgetSat
                 ? transaction
                 : new Refused("a fee of " + transaction.feeSat + " sat is above the budget of " + budgetSat + " sat",
                         transaction.feeSat - budgetSat);
+    }
+
+    /** The most that is relayed. @param child whether it spends an unconfirmed output */
+    public static int maxWeight(int version, boolean child) {
+        return version != Truc.VERSION ? MAX_STANDARD_WEIGHT : child ? Truc.MAX_CHILD_WEIGHT : Truc.MAX_WEIGHT;
     }
 
     private static long availableSat(ClaimRequest request, List<TransactionOutput> paired) {
@@ -129,7 +135,7 @@ public final class ClaimTransaction implements ClaimResult {
         int inputs = request.claims().size() + request.feeInputs().size();
         int weight = UnsignedTransaction.overheadWeight(inputs, outputs.size());
         for (Claim claim : request.claims()) {
-            weight += Claim.INPUT_WEIGHT + claim.witness().maxSize();
+            weight += Claim.INPUT_WEIGHT + claim.witnessSize();
         }
         for (FeeInput coin : request.feeInputs()) {
             weight += coin.weight();
@@ -172,9 +178,8 @@ public final class ClaimTransaction implements ClaimResult {
         List<List<Bytes>> witnesses = new ArrayList<>();
         for (int index = 0; index < request.claims().size(); index++) {
             Claim claim = request.claims().get(index);
-            Signature signature = signer.signClaim(this, index);
-            witnesses.add(claim.witness()
-                    .stack(Bytes.wrap(DerSignature.encode(signature, UnsignedTransaction.SIGHASH_ALL))));
+            witnesses.add(!claim.needsSignature() ? List.of() : claim.witness().stack(Bytes.wrap(
+                    DerSignature.encode(signer.signClaim(this, index), UnsignedTransaction.SIGHASH_ALL))));
         }
         request.feeInputs().forEach(coin -> witnesses.add(List.of()));
         return transaction.signed(witnesses);

@@ -76,7 +76,8 @@ record OutputClaims(CommitmentFormat format, long height) {
         return new Claim(timeout ? Kind.HTLC_TIMEOUT : Kind.HTLC_SUCCESS, outPoint, amountSat, script,
                 format.outputCsv(), timeout ? cltvExpiry : 0, timeout ? after(cltvExpiry) : soonest(),
                 timeout ? soonest() : after(cltvExpiry), key,
-                new InputWitness(List.of(Bytes.EMPTY, peerSignature), List.of(preimage, script)), Optional.of(stage));
+                new InputWitness(List.of(Bytes.EMPTY, peerSignature), List.of(preimage, script)), Optional.of(stage),
+                format.transactionVersion());
     }
 
     /** Every output that pays our payment basepoint as to_remote: one, unless the transaction is no commitment. */

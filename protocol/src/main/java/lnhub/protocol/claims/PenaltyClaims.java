@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentKeys;
 import lnhub.protocol.transactions.CommitmentScripts;
 import lnhub.protocol.transactions.Op;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.PerCommitment;
 import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.Truc;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -101,13 +101,15 @@ public final class PenaltyClaims {
         return htlcs;
     }
 
-    /** Our to_remote, which is claimed already, and both anchors, which are not worth it. */
+    /** Our to_remote, which is claimed already, and the anchors, which are not worth it. */
     private Set<Bytes> explained() {
-        Set<Bytes> explained = new HashSet<>(Set.of(channel.toRemote(channel.ours().payment())));
-        if (channel.format().anchorOutputs() == CommitmentFormat.AnchorOutputs.ONE_PER_SIDE) {
-            explained.add(Op.p2wsh(CommitmentScripts.anchor(channel.local().holderFundingKey())));
-            explained.add(Op.p2wsh(CommitmentScripts.anchor(channel.local().otherFundingKey())));
-        }
+        Set<Bytes> explained = new HashSet<>(switch (channel.format().anchorOutputs()) {
+            case NONE -> List.of();
+            case ONE_PER_SIDE -> List.of(Op.p2wsh(CommitmentScripts.anchor(channel.local().holderFundingKey())),
+                    Op.p2wsh(CommitmentScripts.anchor(channel.local().otherFundingKey())));
+            case SHARED -> List.of(Truc.ANCHOR_SCRIPT);
+        });
+        explained.add(channel.toRemote(channel.ours().payment()));
         return explained;
     }
 

@@ -29,4 +29,8 @@ public sealed interface SigningKey {
     /** The funding key itself, for an anchor. */
     record Funding() implements SigningKey {
     }
+
+    /** The shared anchor needs no signature, and its witness is empty. */
+    record None() implements SigningKey {
+    }
 }

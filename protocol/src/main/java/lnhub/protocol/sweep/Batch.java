@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
@@ -26,8 +27,10 @@ import lnhub.protocol.units.Bytes32;
 record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<MempoolTx> conflict, boolean ours) {
     /** Version, counts, lock time and the witness marker. */
     static final int FRAME_WEIGHT = 4 * (4 + 3 + 1 + 4) + 2;
-    /** What is left of a standard transaction beside the largest number of UTXOs. */
-    private static final int MAX_WEIGHT = 370_000;
+    /** More would make a transaction that is hard to relay. */
+    private static final int MAX_UTXOS = 100;
+    /** The frame, two change outputs, and the request that reaches the limit. */
+    private static final int SPARE_WEIGHT = 1_200;
     /** A sweep without a deadline pays more than F only while that is at most one part in so many of its value. */
     private static final int PATIENT_SHARE = 20;
 
@@ -60,17 +63,33 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
         }
         return groups.values().stream().map(requests -> {
             Optional<MempoolTx> spender = Optional.ofNullable(spenders.get(requests.getFirst().output()));
-            return new Batch(channel, withinWeight(requests), spender, spender.filter(isOurs).isPresent());
+            return new Batch(channel, withinWeight(requests, channel), spender, spender.filter(isOurs).isPresent());
         }).toList();
     }
 
     /** The rest is batched once these are in the mempool. */
-    private static List<SweepRequest> withinWeight(List<SweepRequest> requests) {
+    private static List<SweepRequest> withinWeight(List<SweepRequest> requests, ChannelSweeps channel) {
+        int maxWeight = ClaimTransaction.maxWeight(channel.version(), false);
+        int forRequests = maxWeight - maxUtxos(maxWeight / 4) * FeeInput.P2WPKH_WEIGHT - SPARE_WEIGHT;
         int count = 0;
-        for (int weight = 0; count < requests.size() && weight < MAX_WEIGHT; count++) {
+        for (int weight = 0; count < requests.size() && weight < forRequests; count++) {
             weight += requests.get(count).weight();
         }
         return List.copyOf(requests.subList(0, count));
+    }
+
+    /** The most that its transaction may weigh. */
+    int maxWeight() {
+        return ClaimTransaction.maxWeight(channel.version(), isChild());
+    }
+
+    /** How many UTXOs its transaction has room for. */
+    int maxUtxos() {
+        return maxUtxos(maxWeight() - sum(SweepRequest::weight) - FRAME_WEIGHT - 2 * changeWeight(channel));
+    }
+
+    private static int maxUtxos(long weight) {
+        return (int) Math.min(MAX_UTXOS, weight / FeeInput.P2WPKH_WEIGHT);
     }
 
     static boolean isWorthPromisedRate(SweepRequest request, ChannelSweeps channel) {
@@ -106,9 +125,9 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
         return isChild() && requests.getFirst().group() == SweepRequest.SEEN_ANCHOR;
     }
 
-    /** Whether the mempool lacks a transaction for it that was published before the last block. */
+    /** Whether the mempool has no transaction for it, though one was published before the last block. */
     boolean isKeptOut() {
-        return !ours && attempts().anyMatch(attempt -> attempt.waited() > 0);
+        return conflict.isEmpty() && attempts().anyMatch(attempt -> attempt.waited() > 0);
     }
 
     private Stream<ChannelSweeps.Attempt> attempts() {
@@ -161,10 +180,21 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
         return Math.min(sum(SweepRequest::budgetSat), allowedSat);
     }
 
-    /** The feerate of what waits in the mempool for us: our transaction, or a commitment without a child. */
+    /**
+     * The feerate of what waits in the mempool for us: our transaction, or a commitment with whatever child it has.
+     * Anybody's child on a shared anchor serves us as well as our own.
+     */
     long waitingPerKw() {
-        return own().map(tx -> (tx.feeSat() + parent().feeSat()) * 1000 / (tx.weight() + parent().weight()))
-                .orElse(parent().feeratePerKw());
+        return conflict.filter(_ -> ours || isChild()).map(this::packagePerKw).orElse(parent().feeratePerKw());
+    }
+
+    /** The feerate of somebody else's transaction that spends these outputs. */
+    Optional<Long> rivalPerKw() {
+        return conflict.filter(_ -> !ours).map(this::packagePerKw);
+    }
+
+    private long packagePerKw(MempoolTx tx) {
+        return (tx.feeSat() + parent().feeSat()) * 1000 / (tx.weight() + parent().weight());
     }
 
     /**
@@ -174,7 +204,10 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
      */
     Bid lastBid() {
         boolean counts = conflict.isPresent() || blocksLeft() <= SweepPromise.LEAD_BLOCKS;
-        return attempts().filter(_ -> counts).map(attempt -> new Bid(attempt.feeratePerKw(), attempt.waited()))
+        // Blocks that pass over a child that has replaced ours show that its feerate is too low as well.
+        long replacedAtPerKw = rivalPerKw().filter(_ -> isChild()).orElse(0L);
+        return attempts().filter(_ -> counts)
+                .map(attempt -> new Bid(Math.max(attempt.feeratePerKw(), replacedAtPerKw), attempt.waited()))
                 .max(Comparator.comparingLong(Bid::feeratePerKw))
                 .orElseGet(() -> new Bid(waitingPerKw(), ours ? 0 : parent().waited()));
     }

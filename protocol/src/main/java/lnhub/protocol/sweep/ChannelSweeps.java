@@ -17,11 +17,12 @@ import lnhub.protocol.units.ChannelRef;
  * @param height of the tip as the channel knows it, like the estimates
  * @param script where the change goes
  * @param needsUtxos whether the wallet pays the fees
+ * @param version of its transactions; mempools take smaller ones only of version 3
  * @param admittedWeight what the wallet would have to pay for if all channels of the node closed now
  * @param attempts the channel's recorded transactions, whether or not a mempool has them
  */
 public record ChannelSweeps(ChannelRef channel, int height, Estimates estimates, Bytes script, boolean needsUtxos,
-        long admittedWeight, List<SweepRequest> requests, List<Attempt> attempts) {
+        int version, long admittedWeight, List<SweepRequest> requests, List<Attempt> attempts) {
 
     /** @param waited how many blocks have passed over it */
     public record Attempt(Bytes32 txid, List<OutPoint> outputs, List<FeeInput> utxos, long feeratePerKw, int waited) {

@@ -46,8 +46,8 @@ record FeeSchedule(Estimates estimates, long promisedPerKw, boolean scarce) {
         long own = Math.max(needed(batch, last),
                 passedOver ? Math.min(raised(batch, last), 2 * last.feeratePerKw()) : last.feeratePerKw());
         // A rival that pays more is raced only for an output that is lost otherwise.
-        long outbid = batch.conflict().filter(_ -> !batch.ours() && batch.blocksLeft() <= 0)
-                .map(rival -> rival.feeratePerKw() * 5 / 4).orElse(0L);
+        long outbid = batch.rivalPerKw().filter(_ -> batch.blocksLeft() <= 0 && !batch.isChild())
+                .map(rival -> rival * 5 / 4).orElse(0L);
         return Math.min(Math.max(own, outbid), HIGHEST_PER_KW);
     }
 

@@ -91,7 +91,7 @@ final class Sweep {
         long bid = priced.bidPerKw;
         long waiting = batch.waitingPerKw();
         boolean bumped = batch.parent().bumpPerKw() > waiting;
-        if (batch.conflict().filter(rival -> !batch.ours() && rival.feeratePerKw() >= bid).isPresent()
+        if (batch.rivalPerKw().filter(rival -> rival >= bid).isPresent()
                 || bid < (batch.ours() || bumped ? schedule.estimates().minimum() : schedule.least(batch))) {
             return false;
         }
@@ -112,7 +112,10 @@ final class Sweep {
                 allowanceSat));
         long bidSat = Math.min(targetSat(part, weight, wantedPerKw), mostSat);
         long feeSat = Math.max(bidSat, leastSat(weight, evicted));
-        return feeSat > mostSat ? Optional.empty() : Optional.of(new Priced(new SweepOrder(part.channel().channel(),
+        if (feeSat > mostSat || weight > part.maxWeight()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Priced(new SweepOrder(part.channel().channel(),
                 part.requests().stream().map(SweepRequest::output).toList(), utxos, feeSat,
                 orderedPerKw(feeSat, weight), changeOutputs), part.sum(SweepRequest::valueSat), weight,
                 rate(bidSat, weight)));

@@ -66,7 +66,7 @@ public final class SweepPlanner {
     /** The outputs that would be taken if they were mature, fees were at their lowest and the wallet had plenty. */
     public static Set<OutPoint> everWorthTaking(ChannelSweeps channel) {
         return taken(new ChannelSweeps(channel.channel(), Integer.MAX_VALUE / 2, FLOOR, channel.script(),
-                channel.needsUtxos(), 0, channel.requests(), List.of()), FLOOR.minimum());
+                channel.needsUtxos(), channel.version(), 0, channel.requests(), List.of()), FLOOR.minimum());
     }
 
     /** The outputs that would be taken now if the wallet had plenty. The others wait for maturity or lower fees. */

@@ -21,9 +21,6 @@ import lnhub.protocol.units.ChannelRef;
 
 /** Gives the wallet's UTXOs to sweeps, the nearest deadline first. A sweep keeps those it spends in the mempool. */
 final class UtxoAssignment {
-    /** More would make a transaction that is hard to relay. */
-    private static final int MAX_UTXOS = 100;
-
     private final FeeSchedule schedule;
     private final Map<OutPoint, FeeInput> wallet = new HashMap<>();
     private final NavigableSet<FeeInput> free = new TreeSet<>(
@@ -112,7 +109,7 @@ final class UtxoAssignment {
                 / sweep.batch.packageWeight()) * FeeInput.P2WPKH_WEIGHT / 1000;
         Iterator<FeeInput> largest = free.descendingIterator();
         long missingSat = sweep.missingSat(utxos, feeratePerKw, allowanceSat);
-        while (missingSat > 0 && largest.hasNext() && utxos.size() < MAX_UTXOS) {
+        while (missingSat > 0 && largest.hasNext() && utxos.size() < sweep.batch.maxUtxos()) {
             FeeInput next = largest.next();
             if (next.amountSat() <= inputSat) {
                 break;

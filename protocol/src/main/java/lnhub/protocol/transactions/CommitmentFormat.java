@@ -9,7 +9,8 @@ import java.util.List;
 public sealed interface CommitmentFormat {
     CommitmentFormat STATIC_REMOTE_KEY = new StaticRemoteKey();
     CommitmentFormat ANCHORS = new Anchors();
-    List<CommitmentFormat> ALL = List.of(STATIC_REMOTE_KEY, ANCHORS);
+    CommitmentFormat ZERO_FEE = new ZeroFee();
+    List<CommitmentFormat> ALL = List.of(STATIC_REMOTE_KEY, ANCHORS, ZERO_FEE);
 
     /** What each untrimmed HTLC output adds to a commitment transaction, in weight units. */
     int HTLC_OUTPUT_WEIGHT = 172;
@@ -36,8 +37,19 @@ public sealed interface CommitmentFormat {
         }
     }
 
+    /** zero_fee_commitments: version 3 transactions without a fee, so that whoever publishes one pays all of it. */
+    final class ZeroFee implements CommitmentFormat {
+        private ZeroFee() {
+        }
+
+        @Override
+        public String toString() {
+            return "ZERO_FEE";
+        }
+    }
+
     /** The outputs of a commitment that exist only for a CPFP child. */
-    enum AnchorOutputs { NONE, ONE_PER_SIDE }
+    enum AnchorOutputs { NONE, ONE_PER_SIDE, SHARED }
 
     /** @throws IllegalArgumentException when no format prints as this name */
     static CommitmentFormat valueOf(String name) {
@@ -49,6 +61,7 @@ public sealed interface CommitmentFormat {
     default int transactionVersion() {
         return switch (this) {
             case StaticRemoteKey _, Anchors _ -> UnsignedTransaction.DEFAULT_VERSION;
+            case ZeroFee _ -> Truc.VERSION;
         };
     }
 
@@ -56,6 +69,7 @@ public sealed interface CommitmentFormat {
         return switch (this) {
             case StaticRemoteKey _ -> AnchorOutputs.NONE;
             case Anchors _ -> AnchorOutputs.ONE_PER_SIDE;
+            case ZeroFee _ -> AnchorOutputs.SHARED;
         };
     }
 
@@ -67,7 +81,7 @@ public sealed interface CommitmentFormat {
     /** What the funder pays for anchors, whether they are produced or not (BOLT 3, "Fee Payment"). */
     default long anchorsSat() {
         return switch (anchorOutputs()) {
-            case NONE -> 0;
+            case NONE, SHARED -> 0;
             case ONE_PER_SIDE -> 2 * Trimming.ANCHOR_SAT;
         };
     }
@@ -76,6 +90,7 @@ public sealed interface CommitmentFormat {
     default boolean funderPaysFee() {
         return switch (this) {
             case StaticRemoteKey _, Anchors _ -> true;
+            case ZeroFee _ -> false;
         };
     }
 
@@ -86,7 +101,7 @@ public sealed interface CommitmentFormat {
     default boolean htlcPaysFee() {
         return switch (this) {
             case StaticRemoteKey _ -> true;
-            case Anchors _ -> false;
+            case Anchors _, ZeroFee _ -> false;
         };
     }
 
@@ -94,14 +109,14 @@ public sealed interface CommitmentFormat {
     default int htlcSighashType() {
         return switch (this) {
             case StaticRemoteKey _ -> UnsignedTransaction.SIGHASH_ALL;
-            case Anchors _ -> UnsignedTransaction.SIGHASH_SINGLE_ANYONECANPAY;
+            case Anchors _, ZeroFee _ -> UnsignedTransaction.SIGHASH_SINGLE_ANYONECANPAY;
         };
     }
 
     /** The relative lock on to_remote and on HTLC outputs, 0 or 1 blocks. Without one, to_remote is a P2WPKH. */
     default int outputCsv() {
         return switch (this) {
-            case StaticRemoteKey _ -> 0;
+            case StaticRemoteKey _, ZeroFee _ -> 0;
             case Anchors _ -> 1;
         };
     }
@@ -110,6 +125,8 @@ public sealed interface CommitmentFormat {
     default int maxHtlcs() {
         return switch (this) {
             case StaticRemoteKey _, Anchors _ -> 483;
+            // So that a full commitment stays within Truc.MAX_WEIGHT.
+            case ZeroFee _ -> 114;
         };
     }
 
@@ -118,6 +135,7 @@ public sealed interface CommitmentFormat {
         return HTLC_OUTPUT_WEIGHT * untrimmedHtlcs + switch (this) {
             case StaticRemoteKey _ -> 724;
             case Anchors _ -> 1124;
+            case ZeroFee _ -> 776;
         };
     }
 
@@ -128,7 +146,7 @@ public sealed interface CommitmentFormat {
      */
     default int htlcTxWeight(boolean offeredByHolder) {
         return switch (this) {
-            case StaticRemoteKey _ -> offeredByHolder ? 663 : 703;
+            case StaticRemoteKey _, ZeroFee _ -> offeredByHolder ? 663 : 703;
             case Anchors _ -> offeredByHolder ? 666 : 706;
         };
     }

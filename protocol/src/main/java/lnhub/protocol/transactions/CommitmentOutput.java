@@ -7,14 +7,14 @@ import lnhub.protocol.units.Bytes;
 /**
  * An output of a commitment with what is needed to spend it.
  *
- * @param witnessScript empty for the P2WPKH to_remote of {@link CommitmentFormat#STATIC_REMOTE_KEY}
+ * @param witnessScript empty for a P2WPKH to_remote, and for the shared anchor
  * @param htlc present exactly for {@link Kind#HTLC}
  */
 public record CommitmentOutput(
         Kind kind, TransactionOutput output, Bytes witnessScript, Optional<CommitmentHtlc> htlc) {
 
     /** Whose output this is, from the holder's point of view. */
-    public enum Kind { TO_HOLDER, TO_OTHER, HOLDER_ANCHOR, OTHER_ANCHOR, HTLC }
+    public enum Kind { TO_HOLDER, TO_OTHER, HOLDER_ANCHOR, OTHER_ANCHOR, SHARED_ANCHOR, HTLC }
 
     /**
      * BOLT 3, "Transaction Output Ordering": equal outputs are ordered by cltv_expiry, which only HTLCs can need, since

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.CommitmentOutput.Kind;
+import lnhub.protocol.units.Bytes;
 
 /** Which outputs a commitment has (BOLT 3, "Commitment Transaction Construction", steps 2 to 9). */
 final class CommitmentOutputs {
@@ -54,6 +55,7 @@ final class CommitmentOutputs {
         switch (params.format().anchorOutputs()) {
             case NONE -> { }
             case ONE_PER_SIDE -> addAnchors(toHolder || htlcs > 0, toOther || htlcs > 0);
+            case SHARED -> addSharedAnchor();
         }
     }
 
@@ -69,6 +71,14 @@ final class CommitmentOutputs {
         if (other) {
             outputs.add(anchor(Kind.OTHER_ANCHOR, params.otherFundingKey()));
         }
+    }
+
+    /** It takes what was trimmed or rounded off, up to its limit. The rest of that is the commitment's only fee. */
+    private void addSharedAnchor() {
+        long restSat = params.capacitySat() - outputs.stream().mapToLong(added -> added.output().amountSat()).sum();
+        outputs.add(new CommitmentOutput(Kind.SHARED_ANCHOR,
+                new TransactionOutput(Math.min(restSat, Truc.MAX_ANCHOR_SAT), Truc.ANCHOR_SCRIPT), Bytes.EMPTY,
+                Optional.empty()));
     }
 
     private static CommitmentOutput anchor(Kind kind, PublicKey fundingKey) {

@@ -33,8 +33,8 @@ public final class ShutdownScript {
         if (isP2wsh(script)) {
             return 330;
         }
-        if (isPayToAnchor(script)) {
-            return 240;
+        if (script.equals(Truc.ANCHOR_SCRIPT)) {
+            return Truc.MAX_ANCHOR_SAT;
         }
         if (isLaterSegwit(script)) {
             return 354;
@@ -58,11 +58,6 @@ public final class ShutdownScript {
         return script.length() >= 4 && script.length() <= 42
                 && script.at(0) >= Op.ONE && script.at(0) <= Op.SIXTEEN
                 && script.at(1) == script.length() - 2;
-    }
-
-    private static boolean isPayToAnchor(Bytes script) {
-        return script.length() == 4 && script.at(0) == Op.ONE && script.at(1) == 2
-                && script.at(2) == 0x4e && script.at(3) == 0x73;
     }
 
     private static boolean isP2pkh(Bytes script) {

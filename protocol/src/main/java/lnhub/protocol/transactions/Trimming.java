@@ -10,7 +10,7 @@ public final class Trimming {
 
     /** The base fee the funder pays for a commitment transaction; anchors and trimmed HTLCs come on top of it. */
     public static long commitmentFeeSat(CommitmentFormat format, int feeratePerKw, int untrimmedHtlcs) {
-        return (long) feeratePerKw * format.commitmentWeight(untrimmedHtlcs) / 1000;
+        return format.funderPaysFee() ? (long) feeratePerKw * format.commitmentWeight(untrimmedHtlcs) / 1000 : 0;
     }
 
     /**

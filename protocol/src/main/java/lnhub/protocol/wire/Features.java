@@ -29,6 +29,7 @@ public record Features(Bytes bits) {
     public static final int SHUTDOWN_ANYSEGWIT = 26;
     public static final int ATTRIBUTION_DATA = 36;
     public static final int ONION_MESSAGES = 38;
+    public static final int ZERO_FEE_COMMITMENTS = 40;
     public static final int CHANNEL_TYPE = 44;
     public static final int SCID_ALIAS = 46;
     public static final int PAYMENT_METADATA = 48;
@@ -51,6 +52,7 @@ public record Features(Bytes bits) {
             Map.entry(34, "option_quiesce"),
             Map.entry(ATTRIBUTION_DATA, "option_attribution_data"),
             Map.entry(ONION_MESSAGES, "option_onion_messages"),
+            Map.entry(ZERO_FEE_COMMITMENTS, "zero_fee_commitments"),
             Map.entry(42, "option_provide_storage"),
             Map.entry(CHANNEL_TYPE, "option_channel_type"),
             Map.entry(SCID_ALIAS, "option_scid_alias"),

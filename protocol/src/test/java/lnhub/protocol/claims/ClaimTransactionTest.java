@@ -176,7 +176,7 @@ class ClaimTransactionTest {
             TestChain chain = scene.chain();
             Bytes parent = scene.signed(commitment, ours);
             long parentWeight = Interpreter.parse(parent).weight();
-            Claim anchor = AnchorClaim.of(scene.channel(), commitment, ours).orElseThrow();
+            Claim anchor = AnchorClaim.of(scene.channel(), commitment).orElseThrow();
             ClaimRequest request = new ClaimRequest(List.of(anchor), List.of(chain.coin(100_000)), Scene.SWEEP, 10_000,
                     50_000, 0, new Unconfirmed(parentWeight, commitment.feeSat()));
             ClaimTransaction child = Scene.built(request);
@@ -195,7 +195,7 @@ class ClaimTransactionTest {
     void withoutAnchorsThereIsNone(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         Commitment commitment = scene.ours(NUMBER, Scene.spec(30_000_000, Scene.someHtlcs()));
-        assertThat(AnchorClaim.of(scene.channel(), commitment, true)).isEqualTo(Optional.empty());
+        assertThat(AnchorClaim.of(scene.channel(), commitment)).isEqualTo(Optional.empty());
     }
 
     @ParameterizedTest

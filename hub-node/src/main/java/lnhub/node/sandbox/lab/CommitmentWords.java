@@ -13,7 +13,7 @@ record CommitmentWords(LabChannel channel, Party holder, long number) {
             case TO_HOLDER -> form(output, "to_local, for " + holder, List.of(holder), delay());
             case TO_OTHER -> form(output, "to_remote, for " + other, List.of(other), "at once");
             case HOLDER_ANCHOR -> form(output, holder + "'s anchor", List.of(holder), "at once, to pay fees");
-            case OTHER_ANCHOR -> form(output, other + "'s anchor", List.of(other), "at once, to pay fees");
+            case OTHER_ANCHOR, SHARED_ANCHOR -> form(output, other + "'s anchor", List.of(other), "at once, to pay fees");
             case HTLC -> htlc(output, output.htlc().orElseThrow());
         };
     }

@@ -56,6 +56,11 @@ public record ChannelParams(ChannelRef ref, Bytes32 channelId, PublicKey localNo
         return new ShortChannelId(random >>> 2 | NO_BLOCK_YET);
     }
 
+    /** Whether it is for us to send update_fee (BOLT 2, "Updating Fees"). */
+    public boolean setsFeerate() {
+        return funder && format.funderPaysFee();
+    }
+
     /** The shape of our commitments on this output. */
     public CommitmentParams localCommitment(FundingOutput funding) {
         return new CommitmentParams(format, funding.outPoint(), funding.capacitySat(), funding.localKey(),

@@ -116,6 +116,7 @@ public final class LocalChannelSigner implements ChannelSigner {
                     KeyDerivation.revocationPrivateKey(keys.revocationBase(), secret);
             case SigningKey.Payment() -> keys.paymentBase();
             case SigningKey.Funding() -> keys.funding();
+            case SigningKey.None() -> throw new IllegalArgumentException("input " + input + " takes no signature");
         });
     }
 }

@@ -30,6 +30,7 @@ import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.sweep.SweepPlanner;
 import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -141,7 +142,9 @@ final class SweepRequests {
         boolean upToDate = chain.height().orElse(-1) >= context.blockHeight();
         return new ChannelSweeps(state.funded().params().ref(), context.blockHeight(),
                 Estimates.of(context.feerates()::feerateWithin, context.feerates().mempoolMinimum()), script(),
-                needsUtxos, context.feerates().admittedWeight(),
+                needsUtxos, needsUtxos ? state.funded().params().format().transactionVersion()
+                        : UnsignedTransaction.DEFAULT_VERSION,
+                context.feerates().admittedWeight(),
                 entries.values().stream().filter(entry -> entry.needsUtxos() == needsUtxos).filter(which)
                         .map(Entry::request).toList(),
                 state.claims().stream().filter(claim -> claim.outputs().stream().anyMatch(entries::containsKey))

@@ -26,7 +26,7 @@ import lnhub.protocol.units.Bytes;
 
 /**
  * An unconfirmed commitment that a child on our anchor can pay for (BOLT 3, "to_local_anchor and to_remote_anchor
- * Output"; BOLT 5, "Failing a Channel").
+ * Output" and "shared_anchor Output"; BOLT 5, "Failing a Channel").
  *
  * @param penaltySat what a revoked one gives us beyond our balance
  */
@@ -80,7 +80,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
         ChainTransaction parsed = ChainTransaction.parse(transaction);
         FundedChannel channel = ChainClaims.channel(commitments);
         Optional<Claim> anchor = !parsed.txid().equals(commitment.txid()) ? Optional.empty()
-                : params.format().allowsCpfp() || ours ? AnchorClaim.of(channel, commitment, ours)
+                : params.format().allowsCpfp() || ours ? AnchorClaim.of(channel, commitment)
                 : AnchorClaim.substitute(channel, parsed, Optional.empty());
         return anchor.map(claim -> new WaitingCommitment(claim, transaction,
                 params.format().commitmentWeight(commitment.htlcTransactions().size()), commitment.feeSat(), ours, 0));
@@ -97,6 +97,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
         long outputsSat = parsed.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
         int htlcs = parsed.outputs().size() - BALANCES - switch (params.format().anchorOutputs()) {
             case NONE -> 0;
+            case SHARED -> 1;
             case ONE_PER_SIDE -> 2;
         };
         long eachSat = (long) params.format().htlcTxWeight(false) * context.feerates().feerateWithin(1) / 1000;
@@ -119,6 +120,10 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
         long patientSat = (htlcsSat - dueSat + penaltySat) / 2 + balanceSat / BALANCE_SHARE;
         long usualSat = 2L * Math.max(SweepPromise.FEERATE_PER_KW, context.feerates().feerateWithin(1))
                 * (weight + ClaimWeight.CHILD_WEIGHT) / 1000;
+        // Without a child it never confirms. The operator's close is paid for whatever it brings; a peer's error must
+        // not make us pay more than we get.
+        boolean ordered = !commitments.params().format().funderPaysFee() && state.reason().equals(OnChain.BY_OPERATOR);
+        long budgetSat = dueSat / 2 + (ordered ? usualSat : Math.min(patientSat, usualSat));
         int deadline = stakes.commitmentDeadline();
         long valueSat = deadline == SweepRequest.NO_DEADLINE ? htlcsSat + penaltySat + balanceSat
                 : stakes.claimable().mapToLong(stakes::atStakeSat).sum();
@@ -129,7 +134,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
                 chain.haste().map(Command.Hasten::budgetSat).orElse(0L));
         boolean seen = !ours && chain.spend().filter(spend -> spend.transaction().equals(transaction)).isPresent();
         int group = seen ? SweepRequest.SEEN_ANCHOR : SweepRequest.PUBLISHED_ANCHOR;
-        return new SweepRequest(anchor.outPoint(), group, valueSat, dueSat / 2 + Math.min(patientSat, usualSat),
-                anchor.amountSat(), anchor.weight(), 0, deadline, Optional.of(parent));
+        return new SweepRequest(anchor.outPoint(), group, valueSat, budgetSat, anchor.amountSat(), anchor.weight(), 0,
+                deadline, Optional.of(parent));
     }
 }

@@ -57,6 +57,9 @@ public final class CommitmentFeerate {
      * takes any update_fee that mempools do: once the channel is open, {@link #due} lowers it as usual.
      */
     public static int opening(CommitmentFormat format, Context context) {
+        if (!format.funderPaysFee()) {
+            return 0;
+        }
         int accepted = withMargin(context.feerates().feerateWithin(BLOCKS_OF_SLOWEST_ESTIMATE) / 2);
         return Math.max(wanted(format, context), Math.min(accepted, context.policy().maxFeeratePerKw()));
     }
@@ -93,7 +96,7 @@ public final class CommitmentFeerate {
 
     /** The change that a new block or new estimates make necessary: to what is wanted, or as near as can be paid. */
     public static Optional<Command.ChangeFeerate> due(ChannelState state, Context context) {
-        if (!(state instanceof Normal normal) || !normal.funded().params().funder()) {
+        if (!(state instanceof Normal normal) || !normal.funded().params().setsFeerate()) {
             return Optional.empty();
         }
         Commitments commitments = normal.funded().commitments();

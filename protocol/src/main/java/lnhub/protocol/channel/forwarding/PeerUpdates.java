@@ -88,6 +88,7 @@ public final class PeerUpdates {
 
     /** Whether it can be paid is seen once it is signed: until then the peer may take it back. */
     private static Decision fee(Normal state, Link link, UpdateFee message) {
+        Violation.check(state.funded().params().format().funderPaysFee(), "update_fee on a zero-fee channel");
         Violation.check(!state.funded().params().funder(), "update_fee from the side that does not pay the fee");
         // No channel can pay either of them.
         int feeratePerKw = message.feeratePerKw() < 0 ? Integer.MAX_VALUE : message.feeratePerKw();

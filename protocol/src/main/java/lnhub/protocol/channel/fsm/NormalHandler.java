@@ -159,7 +159,7 @@ record NormalHandler(Normal state) implements LiveHandler {
         Commitments commitments = funded().commitments();
         boolean pending = !commitments.fees().isEmpty()
                 || link.proposed().stream().anyMatch(Update.Fee.class::isInstance);
-        if (!funded().params().funder() || !link.isUp() || pending || funded().isShuttingDown()
+        if (!funded().params().setsFeerate() || !link.isUp() || pending || funded().isShuttingDown()
                 || change.feeratePerKw() == commitments.feeratePerKw()) {
             return Decision.none(link);
         }

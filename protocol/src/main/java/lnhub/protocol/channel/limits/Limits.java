@@ -133,6 +133,9 @@ public final class Limits {
 
     /** For how many more HTLCs with outputs the funder could pay, by the rules of {@link #refusal}. */
     static long payableHtlcs(ChannelParams params, Tally next) {
+        if (!params.format().funderPaysFee()) {
+            return Integer.MAX_VALUE;
+        }
         boolean funder = params.funder();
         int factor = funder ? FEE_SPIKE_FACTOR : 1;
         int extra = funder ? 1 : 0;

@@ -89,7 +89,8 @@ public final class Establishment {
             return gone(link, "only a private channel can have option_scid_alias in its type");
         }
         // The peer's dust limit is not known yet: a reserve as high as the highest we accept fits any.
-        SideParams local = Opening.ours(open.fundingSat(), ChannelPolicy.MAX_DUST_LIMIT_SAT, features, context,
+        SideParams local = Opening.ours(open.format(), open.fundingSat(), ChannelPolicy.MAX_DUST_LIMIT_SAT, features,
+                context,
                 open.closeScript());
         OpeningTerms terms = new OpeningTerms(open.ref(), open.remoteNodeId(), open.temporaryChannelId(), true,
                 open.announce(), open.format(), open.fundingSat(), open.pushMsat(),
@@ -108,7 +109,7 @@ public final class Establishment {
         Violation.check(!terms.zeroConf() || accept.minimumDepth() == 0,
                 "minimum_depth of a zero-conf channel is " + accept.minimumDepth() + ", not 0");
         SideParams remote = Opening.theirs(accept, features.anySegwit());
-        Opening.check(remote, terms.fundingSat(), context.policy());
+        Opening.check(remote, terms.format(), terms.fundingSat(), context.policy());
         Violation.check(remote.channelReserveSat() >= terms.local().dustLimitSat(),
                 "channel_reserve_satoshis is below our dust_limit_satoshis");
         Violation.check(terms.local().channelReserveSat() >= remote.dustLimitSat(),
@@ -158,7 +159,7 @@ public final class Establishment {
         Command.PeerFeatures features = link.features().orElseThrow(() -> Violation.warn("not connected"));
         OpenChannel open = accept.message();
         // Nothing the peer says is used in arithmetic before it is checked.
-        SideParams none = Opening.ours(0, 0, features, context, accept.closeScript());
+        SideParams none = Opening.ours(CommitmentFormat.ANCHORS, 0, 0, features, context, accept.closeScript());
         OpeningTerms unchecked = new OpeningTerms(accept.ref(), accept.remoteNodeId(), open.temporaryChannelId(), false,
                 (open.channelFlags() & 1) != 0, CommitmentFormat.ANCHORS, open.fundingSat(), open.pushMsat(),
                 open.feeratePerKw(), none, Optional.empty(), context.policy().minimumDepth(),
@@ -173,18 +174,22 @@ public final class Establishment {
     private static Decision acceptChecked(OpeningTerms unchecked, Command.Accept accept, Link link, Context context) {
         OpenChannel open = accept.message();
         Command.PeerFeatures features = link.features().orElseThrow();
-        Opening.check(open, features, context);
         Optional<Features> type = ChannelTlvs.channelType(open.tlvs());
         boolean aliasOnly = link.has(Features.SCID_ALIAS) && type.orElse(Features.EMPTY).isSet(Features.SCID_ALIAS);
         boolean zeroConfType = type.orElse(Features.EMPTY).isSet(Features.ZEROCONF);
         CommitmentFormat format = Opening.format(type, Opening.variations(aliasOnly, zeroConfType));
+        // Anchors need no such check: what a peer asks for in channel_type it has, and we always offer them.
+        Violation.check(format.funderPaysFee() || Opening.missingFeature(format, features).isEmpty(),
+                "channel_type has zero_fee_commitments, which was not negotiated");
+        Opening.check(open, format, features, context);
         Violation.check(!aliasOnly || !unchecked.announce(), "channel_type of a public channel has option_scid_alias");
         Violation.check(!zeroConfType || accept.terms().zeroConf(),
                 "channel_type has option_zeroconf, which this node does not accept from you");
         // LDK never puts option_zeroconf into channel_type: it goes by a minimum_depth of 0.
         boolean zeroConf = zeroConfType || accept.terms().zeroConf() && link.has(Features.SCID_ALIAS);
         SideParams remote = Opening.theirs(open, features.anySegwit());
-        SideParams local = accept.terms().in(Opening.ours(open.fundingSat(), remote.dustLimitSat(), features, context,
+        SideParams local = accept.terms().in(format, Opening.ours(format, open.fundingSat(), remote.dustLimitSat(),
+                features, context,
                 accept.closeScript()), open.fundingSat());
         Violation.check(remote.channelReserveSat() >= local.dustLimitSat(),
                 "channel_reserve_satoshis is below our dust_limit_satoshis " + local.dustLimitSat());

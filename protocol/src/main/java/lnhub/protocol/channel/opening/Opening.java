@@ -32,12 +32,12 @@ final class Opening {
     private Opening() {
     }
 
-    static SideParams ours(long fundingSat, long peerDustLimitSat, Command.PeerFeatures features, Context context,
-            Bytes closeScript) {
+    static SideParams ours(CommitmentFormat format, long fundingSat, long peerDustLimitSat,
+            Command.PeerFeatures features, Context context, Bytes closeScript) {
         ChannelPolicy policy = context.policy();
         return new SideParams(context.signer().basepoints(), policy.dustLimitSat(),
                 policy.maxHtlcValueInFlightMsat(fundingSat), policy.reserveSat(fundingSat, peerDustLimitSat),
-                policy.htlcMinimumMsat(), policy.toSelfDelay(), policy.maxAcceptedHtlcs(),
+                policy.htlcMinimumMsat(), policy.toSelfDelay(), Math.min(policy.maxAcceptedHtlcs(), format.maxHtlcs()),
                 features.upfrontShutdown() ? Optional.of(closeScript) : Optional.empty());
     }
 
@@ -90,6 +90,7 @@ final class Opening {
         return switch (format) {
             case CommitmentFormat.StaticRemoteKey _ -> Features.of(Features.STATIC_REMOTEKEY);
             case CommitmentFormat.Anchors _ -> Features.of(Features.STATIC_REMOTEKEY, Features.ANCHORS);
+            case CommitmentFormat.ZeroFee _ -> Features.of(Features.ZERO_FEE_COMMITMENTS);
         };
     }
 
@@ -98,6 +99,8 @@ final class Opening {
         return switch (format) {
             case CommitmentFormat.StaticRemoteKey _ -> Optional.empty();
             case CommitmentFormat.Anchors _ -> Optional.of("option_anchors").filter(_ -> !features.anchors());
+            case CommitmentFormat.ZeroFee _ -> Optional.of("zero_fee_commitments")
+                    .filter(_ -> !features.others().supports(Features.ZERO_FEE_COMMITMENTS));
         };
     }
 
@@ -117,10 +120,11 @@ final class Opening {
         // A long one would not fit into the answer.
         String named = type.bits().length() > Bytes32.SIZE ? "of " + type.bits().length() + " bytes"
                 : type.bits().toHex();
-        throw Violation.warn("channel_type " + named + " is not one of static_remotekey, anchors");
+        throw Violation.warn("channel_type " + named
+                + " is not one of static_remotekey, anchors, zero_fee_commitments");
     }
 
-    static void check(OpenChannel m, Command.PeerFeatures features, Context context) {
+    static void check(OpenChannel m, CommitmentFormat format, Command.PeerFeatures features, Context context) {
         ChannelPolicy policy = context.policy();
         Violation.check(m.chainHash().equals(context.chainHash()), "unknown chain " + m.chainHash());
         // A stranger is not told that nobody watches the chain here.
@@ -133,23 +137,27 @@ final class Opening {
                 "funding_satoshis of 2^24 and more needs option_support_large_channel");
         Violation.check(m.pushMsat() >= 0 && m.pushMsat() <= m.fundingSat() * 1000,
                 "push_msat is more than the funding");
-        Violation.check(m.feeratePerKw() >= LEAST_FEERATE_PER_KW && m.feeratePerKw() <= policy.maxFeeratePerKw(),
-                "feerate_per_kw " + Integer.toUnsignedString(m.feeratePerKw()) + " is not between "
-                        + LEAST_FEERATE_PER_KW + " and " + policy.maxFeeratePerKw());
+        String feerate = "feerate_per_kw " + Integer.toUnsignedString(m.feeratePerKw());
+        if (format.funderPaysFee()) {
+            Violation.check(m.feeratePerKw() >= LEAST_FEERATE_PER_KW && m.feeratePerKw() <= policy.maxFeeratePerKw(),
+                    feerate + " is not between " + LEAST_FEERATE_PER_KW + " and " + policy.maxFeeratePerKw());
+        } else {
+            Violation.check(m.feeratePerKw() == 0, feerate + " is not 0, as zero_fee_commitments requires");
+        }
         SideParams theirs = theirs(m, features.anySegwit());
         // Of an accept_channel the same is asked with our dust limit, not with theirs.
         Violation.check(theirs.channelReserveSat() >= theirs.dustLimitSat(),
                 "channel_reserve_satoshis is below dust_limit_satoshis");
-        check(theirs, m.fundingSat(), policy);
+        check(theirs, format, m.fundingSat(), policy);
     }
 
     /** The limits that bind either side's message. */
-    static void check(SideParams theirs, long fundingSat, ChannelPolicy policy) {
+    static void check(SideParams theirs, CommitmentFormat format, long fundingSat, ChannelPolicy policy) {
         Violation.check(theirs.toSelfDelay() <= policy.maxToSelfDelay(), "to_self_delay " + theirs.toSelfDelay()
                 + " is more than " + policy.maxToSelfDelay());
-        Violation.check(theirs.maxAcceptedHtlcs() > 0 && theirs.maxAcceptedHtlcs() <= ChannelPolicy.MAX_ACCEPTED_HTLCS,
+        Violation.check(theirs.maxAcceptedHtlcs() > 0 && theirs.maxAcceptedHtlcs() <= format.maxHtlcs(),
                 "max_accepted_htlcs " + theirs.maxAcceptedHtlcs() + " is not between 1 and "
-                + ChannelPolicy.MAX_ACCEPTED_HTLCS);
+                + format.maxHtlcs());
         Violation.check(theirs.dustLimitSat() >= MIN_DUST_LIMIT_SAT
                 && theirs.dustLimitSat() <= ChannelPolicy.MAX_DUST_LIMIT_SAT, "dust_limit_satoshis is not between "
                 + MIN_DUST_LIMIT_SAT + " and " + ChannelPolicy.MAX_DUST_LIMIT_SAT);

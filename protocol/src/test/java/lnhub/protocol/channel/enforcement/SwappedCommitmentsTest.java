@@ -75,7 +75,7 @@ class SwappedCommitmentsTest {
         for (long feeSat = 2_000; feeSat <= leftSat; feeSat += feeSat / 4) {
             ClaimTransaction child = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(
                     List.of(AnchorClaim.of(ChainClaims.channel(pair.alice.commitments()),
-                            revoked.commitment(), true).orElseThrow()),
+                            revoked.commitment()).orElseThrow()),
                     List.of(coin), node.coinScript(), 253, Long.MAX_VALUE, feeSat, ClaimRequest.Unconfirmed.NONE));
             Bytes signed = TestChain.signCoins(child.signed(node.signer(pair.alice.ref)), node.key,
                     chained.book::paidSat);

@@ -228,7 +228,7 @@ public final class ChainedPair {
         OutPoint coin = ledger.pay(node.coinScript(), 2 * feeSat, 1).getFirst();
         book.paid(coin, 2 * feeSat, node.coinScript());
         ClaimTransaction child = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(
-                List.of(AnchorClaim.of(ChainClaims.channel(owner.end.commitments()), kept.commitment(), true)
+                List.of(AnchorClaim.of(ChainClaims.channel(owner.end.commitments()), kept.commitment())
                         .orElseThrow()),
                 List.of(new FeeInput(coin, 2 * feeSat, FeeInput.P2WPKH_WITNESS_SIZE)), node.coinScript(), 253,
                 Long.MAX_VALUE, feeSat, ClaimRequest.Unconfirmed.NONE));

@@ -310,7 +310,7 @@ public final class CommitmentTable {
         private boolean isVictims(CommitmentOutput output, ChainEnd victim) {
             return switch (output.kind()) {
                 case TO_OTHER -> true;
-                case TO_HOLDER, HOLDER_ANCHOR, OTHER_ANCHOR -> false;
+                case TO_HOLDER, HOLDER_ANCHOR, OTHER_ANCHOR, SHARED_ANCHOR -> false;
                 case HTLC -> isVictims(output.htlc().orElseThrow());
             };
         }

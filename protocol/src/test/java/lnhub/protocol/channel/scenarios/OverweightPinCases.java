@@ -114,7 +114,7 @@ public final class OverweightPinCases {
 
     private FeeInput spendAnchor() {
         End end = chained.bob.end;
-        Claim anchor = AnchorClaim.of(ChainClaims.channel(end.commitments()), pinned.commitment(), true)
+        Claim anchor = AnchorClaim.of(ChainClaims.channel(end.commitments()), pinned.commitment())
                 .orElseThrow();
         ClaimTransaction child = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(List.of(anchor),
                 List.of(coins.getFirst()), peer.coinScript(), 253, Long.MAX_VALUE, 0, ClaimRequest.Unconfirmed.NONE));

@@ -91,7 +91,7 @@ public final class PinnedCloseCases {
         rogue.keep(alice.ref, new Normal(((Closing) alice.state()).funded()));
         Rogue.Kept kept = rogue.kept().getLast();
         assertThat(ledger.publish(List.of(kept.transaction()))).isEmpty();
-        Claim anchor = AnchorClaim.of(ChainClaims.channel(alice.commitments()), kept.commitment(), true)
+        Claim anchor = AnchorClaim.of(ChainClaims.channel(alice.commitments()), kept.commitment())
                 .orElseThrow();
         ClaimTransaction child = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(List.of(anchor),
                 List.of(coin), peer.coinScript(), 253, Long.MAX_VALUE, 0, ClaimRequest.Unconfirmed.NONE));

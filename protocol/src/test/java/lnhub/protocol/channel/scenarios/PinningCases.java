@@ -95,7 +95,7 @@ public final class PinningCases {
         rogue.keep(peer.end.ref, peer.end.state());
         Rogue.Kept pinned = revoked ? rogue.kept().getFirst() : rogue.kept().getLast();
         Bytes child = withCoin(AnchorClaim.of(ChainClaims.channel(peer.end.commitments()),
-                pinned.commitment(), true).orElseThrow(), peersCoins(1).getFirst(), 700);
+                pinned.commitment()).orElseThrow(), peersCoins(1).getFirst(), 700);
         publish(pinned.transaction());
         pin(child);
         chained.mine(1);
@@ -128,7 +128,7 @@ public final class PinningCases {
         rogue.keep(peer.end.ref, peer.end.state());
         Rogue.Kept pinned = rogue.kept().getLast();
         Bytes last = withCoin(AnchorClaim.of(ChainClaims.channel(peer.end.commitments()),
-                pinned.commitment(), true).orElseThrow(), peersCoins(1).getFirst(), 300);
+                pinned.commitment()).orElseThrow(), peersCoins(1).getFirst(), 300);
         publish(pinned.transaction());
         while (ledger.publish(List.of(last)).isEmpty()) {
             ChainTransaction parent = ChainTransaction.parse(last);

@@ -181,7 +181,7 @@ public final class ScenarioChannel {
     private void publishCommitment(long blocksAskPerKw) {
         List<Bytes> transactions = new ArrayList<>(List.of(commitment.transaction()));
         if (plan.peerPaysForCommitment) {
-            AnchorClaim.of(ChainClaims.channel(peer.commitments()), commitment.commitment(), true).flatMap(anchor ->
+            AnchorClaim.of(ChainClaims.channel(peer.commitments()), commitment.commitment()).flatMap(anchor ->
                     signed(List.of(anchor), 2 * blocksAskPerKw * (2_000 + 172L * plan.htlcs.size()) / 1000))
                     .ifPresent(transactions::add);
         }

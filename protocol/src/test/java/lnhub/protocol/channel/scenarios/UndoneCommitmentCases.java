@@ -76,7 +76,7 @@ public final class UndoneCommitmentCases {
         chained.pair.exchange();
         Rogue.Kept current = kept();
         confirm(current, 0);
-        Claim anchor = AnchorClaim.of(ChainClaims.channel(peer.end.commitments()), current.commitment(), true)
+        Claim anchor = AnchorClaim.of(ChainClaims.channel(peer.end.commitments()), current.commitment())
                 .orElseThrow();
         ClaimTransaction child = (ClaimTransaction) ClaimTransaction.build(new ClaimRequest(List.of(anchor),
                 List.of(peersCoin), peer.end.node.coinScript(), CALM_PER_KW, Long.MAX_VALUE, 0,
