@@ -24,6 +24,7 @@ import lnhub.protocol.transactions.Op;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.Truc;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -75,7 +76,9 @@ public final class TestChain {
         byte[] script = Bytes.fromHex("76a914"
                 + Bytes.wrap(Hashes.hash160(wallet.publicKey().toArray())) + "88ac").toArray();
         for (int i = 0; i < parsed.txIn.size(); i++) {
-            if (parsed.txIn.get(i).witness.stack.isEmpty()) {
+            // Claims come first, and the only one without a witness is the shared anchor.
+            boolean sharedAnchor = i == 0 && parsed.version == Truc.VERSION;
+            if (parsed.txIn.get(i).witness.stack.isEmpty() && !sharedAnchor) {
                 byte[] hash = parsed.hashForSigning(i, script, SigHash.SIGHASH_ALL,
                         new Satoshi(amounts.applyAsLong(outPoint(parsed.txIn.get(i)))),
                         SigVersion.SIGVERSION_WITNESS_V0);
@@ -123,13 +126,16 @@ public final class TestChain {
         }
         // A commitment's lock time is a time long past (BOLT 3), which is above 500 million and below now.
         refuseIf(locked && parsed.lockTime < 500_000_000 && parsed.lockTime >= height, "nLockTime is not reached");
+        int dust = 0;
         for (TxOut output : parsed.txOut) {
             sum -= output.amount.toLong();
-            refuseIf(output.amount.toLong() < ShutdownScript.dustThresholdSat(
-                    Bytes.wrap(output.publicKeyScript.toByteArray())), "an output is dust");
+            dust += output.amount.toLong() < ShutdownScript.dustThresholdSat(
+                    Bytes.wrap(output.publicKeyScript.toByteArray())) ? 1 : 0;
         }
+        // Ephemeral dust: one such output is relayed in a transaction without a fee.
+        refuseIf(dust > (sum == 0 ? 1 : 0), "an output is dust");
         refuseIf(sum < 0, "it makes money");
-        refuseIf(parsed.weight() > 400_000, "it is too heavy");
+        refuseIf(parsed.weight() > (parsed.version == 3 ? 40_000 : 400_000), "it is too heavy");
         parsed.correctlySpends(spent, ScriptFlags.STANDARD_SCRIPT_VERIFY_FLAGS);
         return sum;
     }

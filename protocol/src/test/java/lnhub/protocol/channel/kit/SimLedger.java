@@ -16,6 +16,7 @@ import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.sweep.MempoolTx;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.Truc;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -179,7 +180,9 @@ public final class SimLedger implements TestLedger {
         for (SimMempool.Entry entry : mempool.entries()) {
             boolean waits = entry.parsed().inputs().stream().anyMatch(input -> left.stream()
                     .anyMatch(parent -> parent.txid().equals(input.outPoint().txid())));
-            boolean cheap = !entry.pays(fullBelowPerKw) && !isPaidFor(entry, fullBelowPerKw);
+            // No miner takes a zero-fee commitment that has lost its child.
+            long leastPerKw = Math.max(fullBelowPerKw, entry.isTruc() ? 1 : 0);
+            boolean cheap = !entry.pays(leastPerKw) && !isPaidFor(entry, leastPerKw);
             boolean pinned = pins.contains(entry.txid()) || keptOut.test(entry.parsed());
             (waits || cheap || pinned || leftOut.getAsBoolean() ? left : mined).add(entry);
         }
@@ -205,7 +208,17 @@ public final class SimLedger implements TestLedger {
         }
         mempool.entries().forEach(entry -> again.add(entry.raw()));
         mempool.keep(List.of());
-        again.forEach(raw -> publish(List.of(raw)));
+        // A zero-fee commitment comes back with its child.
+        List<Bytes> refused = new ArrayList<>();
+        for (Bytes raw : again) {
+            if (publish(List.of(raw)).isPresent()) {
+                Bytes32 spent = ChainTransaction.parse(raw).inputs().getFirst().outPoint().txid();
+                refused.stream().map(ChainTransaction::parse)
+                        .filter(parent -> parent.version() == Truc.VERSION && parent.txid().equals(spent))
+                        .forEach(parent -> publishTogether(parent.raw(), raw));
+                refused.add(raw);
+            }
+        }
     }
 
     @Override

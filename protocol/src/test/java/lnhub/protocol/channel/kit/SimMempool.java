@@ -5,19 +5,25 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.Interpreter;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
-/** What bitcoind 28 and later lets into its mempool: minimum rates, replacements (BIP 125), a parent with its child. */
+/**
+ * What bitcoind 28 and later lets into its mempool: minimum rates, replacements (BIP 125), a parent with its child, and
+ * version 3 (BIP 431).
+ */
 final class SimMempool {
     /** 1 sat/vB, of what is relayed at all and of what a replacement must pay more. */
     private static final long RELAY_PER_KW = 250;
     private static final int MOST_REPLACED = 100;
     /** Of a transaction that is relayed. */
     private static final int MOST_WEIGHT = 400_000;
+    /** Of the child of an unconfirmed version 3 transaction. */
+    private static final int MOST_CHILD_WEIGHT = 4_000;
 
     record Entry(Bytes raw, ChainTransaction parsed, long feeSat, long weight) {
         static Entry of(Bytes raw, long feeSat) {
@@ -30,6 +36,10 @@ final class SimMempool {
 
         boolean pays(long feeratePerKw) {
             return feeSat * 1000 >= feeratePerKw * weight;
+        }
+
+        boolean isTruc() {
+            return parsed.version() == 3;
         }
 
         private boolean spends(Set<OutPoint> outputs) {
@@ -80,18 +90,33 @@ final class SimMempool {
     Optional<String> add(Entry parent, Entry child) {
         Entry both = new Entry(child.raw(), child.parsed(), parent.feeSat() + child.feeSat(),
                 parent.weight() + child.weight());
-        if (!parent.pays(RELAY_PER_KW) || !both.pays(minimumPerKw)) {
+        if (!parent.pays(RELAY_PER_KW) && !parent.isTruc() || !both.pays(minimumPerKw)) {
             return Optional.of("mempool min fee not met");
         }
         if (directRivals(parent).stream().anyMatch(rival -> descendants(rival) > 1)) {
             return Optional.of("package RBF failed: has descendants, max 1 allowed");
         }
+        if (parent.isTruc() && directRivals(parent).stream().anyMatch(rival -> !isOutbid(rival, both))) {
+            return Optional.of("package RBF failed: insufficient feerate");
+        }
         return replace(List.of(parent, child));
     }
 
     private Optional<String> replace(List<Entry> added) {
+        Entry last = added.getLast();
+        List<Entry> parents = Stream.concat(entries.stream(), added.stream())
+                .filter(known -> last.follows(Set.of(known.txid()))).toList();
+        Optional<String> violation = trucViolation(last, parents);
+        if (violation.isPresent()) {
+            return violation;
+        }
         Set<Bytes32> replaced = new HashSet<>();
         added.forEach(entry -> replaced.addAll(rivals(entry.parsed())));
+        if (last.isTruc() && !parents.isEmpty()) {
+            // Sibling eviction: a parent has one child.
+            entries.stream().filter(known -> known.follows(Set.of(parents.getFirst().txid())))
+                    .forEach(sibling -> replaced.add(sibling.txid()));
+        }
         long replacedSat = entries.stream().filter(known -> replaced.contains(known.txid()))
                 .mapToLong(Entry::feeSat).sum();
         long feeSat = added.stream().mapToLong(Entry::feeSat).sum();
@@ -105,6 +130,27 @@ final class SimMempool {
         forget(replaced);
         entries.addAll(added);
         return Optional.empty();
+    }
+
+    /** @param parents the unconfirmed ones */
+    private Optional<String> trucViolation(Entry entry, List<Entry> parents) {
+        if (parents.stream().anyMatch(parent -> parent.isTruc() != entry.isTruc())) {
+            return Optional.of("TRUC-violation: version 3 and another version spend each other");
+        }
+        if (!entry.isTruc() || parents.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean grandchild = entries.stream().anyMatch(known -> parents.getFirst().follows(Set.of(known.txid())));
+        return parents.size() > 1 || grandchild ? Optional.of("TRUC-violation: too many ancestors")
+                : Optional.of("TRUC-violation: the child is too big").filter(_ -> entry.weight() > MOST_CHILD_WEIGHT);
+    }
+
+    /** Whether a package has a higher feerate than this commitment together with its child. */
+    private boolean isOutbid(Entry rival, Entry both) {
+        List<Entry> old = entries.stream().filter(known -> known == rival || known.follows(Set.of(rival.txid())))
+                .toList();
+        return old.stream().mapToLong(Entry::feeSat).sum() * both.weight()
+                < both.feeSat() * old.stream().mapToLong(Entry::weight).sum();
     }
 
     /** bitcoind 28 to 30 lets a package replace only what has one at most (CheckConflictTopology). */

@@ -40,7 +40,8 @@ public final class TestNode {
     static final Bytes32 CHAIN = Hashes.sha256(new byte[] {'r', 'e', 'g'});
     public static final int HEIGHT = 1_000;
     static final int SHORT_DELAY = 12;
-    public static final Command.PeerFeatures FEATURES = new Command.PeerFeatures(true, true, true, true);
+    public static final Command.PeerFeatures FEATURES = new Command.PeerFeatures(true, true, true, true,
+            Features.of(Features.ZERO_FEE_COMMITMENTS));
     /** With blinded paths and hold times. */
     public static final Command.PeerFeatures ALL_FEATURES = new Command.PeerFeatures(true, true, true, true,
             Features.of(Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA));

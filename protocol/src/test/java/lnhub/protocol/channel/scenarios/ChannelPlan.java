@@ -125,6 +125,11 @@ public final class ChannelPlan {
         return this;
     }
 
+    ChannelPlan zeroFee() {
+        format = CommitmentFormat.ZERO_FEE;
+        return this;
+    }
+
     ChannelPlan fundedByHub() {
         hubFunds = true;
         return this;
@@ -189,7 +194,8 @@ public final class ChannelPlan {
 
     @Override
     public String toString() {
-        return "channel(hub closes " + hubClosesAt + ", peer " + peerClosesAt + (revoked ? " revoked " : " ")
+        return "channel(" + format + ", hub closes " + hubClosesAt + ", peer " + peerClosesAt
+                + (revoked ? " revoked " : " ")
                 + peer + ", " + htlcs.stream().collect(Collectors.groupingBy(htlc -> htlc, Collectors.counting()))
                 + ")";
     }

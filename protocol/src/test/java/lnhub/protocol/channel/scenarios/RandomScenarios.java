@@ -2,6 +2,7 @@ package lnhub.protocol.channel.scenarios;
 
 import lnhub.protocol.channel.simulation.Schedule;
 import lnhub.protocol.sweep.SweepPromise;
+import lnhub.protocol.transactions.CommitmentFormat;
 
 /** Draws a scenario from a seed: inside the bounds of the promise, with just the reserve, or outside them. */
 public final class RandomScenarios {
@@ -15,22 +16,24 @@ public final class RandomScenarios {
     /** F, or the lower feerate for which the wallet is sized; in sat/vB. */
     public final int rate;
     private final int slots;
+    private final boolean zeroFee;
     private boolean hasSmallHtlcs;
 
-    private RandomScenarios(long seed) {
+    private RandomScenarios(long seed, CommitmentFormat format) {
+        zeroFee = !format.funderPaysFee();
         dice = new Schedule(seed, false);
         // The default slots are slow to sign, so few seeds have them: with the default reserve, or a smaller wallet.
         boolean defaults = seed % 40 == 39;
         rate = (int) (defaults ? dice.pick(100, 28, 6) : dice.pick(100, 100, 100, 40, 15));
-        slots = defaults ? DEFAULT_SLOTS : (int) dice.pick(4, 4, 4, 12, 12, 50);
+        slots = defaults ? Math.min(DEFAULT_SLOTS, format.maxHtlcs()) : (int) dice.pick(4, 4, 4, 12, 12, 50);
     }
 
     public Scenario scenario() {
         return scenario;
     }
 
-    public static RandomScenarios inside(long seed) {
-        RandomScenarios drawn = new RandomScenarios(seed);
+    public static RandomScenarios inside(long seed, CommitmentFormat format) {
+        RandomScenarios drawn = new RandomScenarios(seed, format);
         drawn.channels();
         drawn.wallet(SweepPromise.reserveSat(drawn.rate * 250L, drawn.scenario.channels.size(), drawn.slots));
         if (seed % 20 == 7) {
@@ -45,8 +48,8 @@ public final class RandomScenarios {
     }
 
     /** A short wallet, spikes, long outages, deeper reorganisations and pins. */
-    public static RandomScenarios outside(long seed) {
-        RandomScenarios drawn = new RandomScenarios(seed);
+    public static RandomScenarios outside(long seed, CommitmentFormat format) {
+        RandomScenarios drawn = new RandomScenarios(seed, format);
         drawn.channels();
         drawn.wallet(drawn.dice.pick(5_000, 60_000, 300_000, 5_000_000));
         drawn.market((int) drawn.dice.pick(100, 500, 2_000));
@@ -81,6 +84,10 @@ public final class RandomScenarios {
                 int upstream = dice.percent(50) ? first + spread + 80 : expiry + 80;
                 plan.outgoing(1, amountSat(), expiry, upstream, dice.percent(60) ? upstream : dice.below(upstream));
             }
+        }
+        // A hub with zero-fee channels has others as well: here the third.
+        if (zeroFee && scenario.channels.size() != 2) {
+            plan.zeroFee();
         }
         plan.balance(HUB_SAT).filled(dice.percent(50) ? slots - incoming : 0);
         switch (dice.below(6)) {

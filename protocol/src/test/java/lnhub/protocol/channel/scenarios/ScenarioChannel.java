@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -146,7 +147,7 @@ public final class ScenarioChannel {
                             new Command.UpstreamExpiring(htlc.origin(), TestNode.HEIGHT + block)));
         }
         if (plan.hubClosesAt <= block && hub.state() instanceof Normal) {
-            commands.add(new Command.ForceClose("the operator asked for it"));
+            commands.add(new Command.ForceClose(OnChain.BY_OPERATOR));
         }
         plan.bump.filter(bump -> bump.getKey() == block).ifPresent(bump -> commands.add(bump.getValue()));
         return commands;
@@ -180,6 +181,13 @@ public final class ScenarioChannel {
 
     private void publishCommitment(long blocksAskPerKw) {
         List<Bytes> transactions = new ArrayList<>(List.of(commitment.transaction()));
+        if (!plan.peerPaysForCommitment && !plan.format.funderPaysFee()) {
+            // No mempool takes it alone. The least child leaves the rest to the hub, which must outbid that child.
+            long leastSat = (plan.format.commitmentWeight(plan.htlcs.size()) + 1_000) / 4;
+            AnchorClaim.of(ChainClaims.channel(peer.commitments()), commitment.commitment())
+                    .filter(_ -> chain.ledger.waitingSpends(List.of(funding)).isEmpty())
+                    .flatMap(anchor -> signed(List.of(anchor), leastSat)).ifPresent(transactions::add);
+        }
         if (plan.peerPaysForCommitment) {
             AnchorClaim.of(ChainClaims.channel(peer.commitments()), commitment.commitment()).flatMap(anchor ->
                     signed(List.of(anchor), 2 * blocksAskPerKw * (2_000 + 172L * plan.htlcs.size()) / 1000))

@@ -34,11 +34,16 @@ public record SweepChecks(ScenarioRun run) {
         return this;
     }
 
-    /** A penalty can wait, so it adds at most twice what the commitment and its child cost at F or the estimate. */
+    /**
+     * A penalty can wait, so it adds at most twice what the commitment and its child cost at F or the estimate. So does
+     * the operator's close of a zero-fee channel.
+     */
     private long childBudgetSat(ChannelPlan plan, ChainTransaction commitment) {
         long htlcsSat = plan.htlcs.stream().mapToLong(htlc -> htlc.sat() + plan.htlcs.size()).sum();
         long rate = run.scenario.fees.values().stream().mapToLong(Scenario.Fees::estimate).reduce(F, Math::max);
-        long patientSat = plan.revoked ? 2 * rate * (CLOSE_VBYTES + SLOT_VBYTES * commitment.outputs().size())
+        boolean ordered = !plan.format.funderPaysFee() && plan.hubClosesAt != Scenario.NEVER;
+        long patientSat = plan.revoked || ordered
+                ? 2 * rate * (CLOSE_VBYTES + SLOT_VBYTES * commitment.outputs().size())
                 : plan.hubSat / 20;
         return Math.max(plan.bump.map(bump -> bump.getValue().budgetSat()).orElse(0L), htlcsSat / 2 + patientSat);
     }
