@@ -3,6 +3,7 @@ package lnhub.node.wallet;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
+import lnhub.protocol.sweep.SweepPromise;
 
 /**
  * Keeps the reserve for fees in several coins: claims that somebody else may take first go alone, and each then needs
@@ -11,8 +12,6 @@ import java.util.stream.LongStream;
 final class SplitChange {
     /** As many as the channels that the reserve is for: a thief sees to it that all end at the same height. */
     private static final int MOST_COINS = 100;
-    /** To spend one costs 34,000 at 500 sat/vB. */
-    private static final long LEAST_SAT = 50_000;
     private static final int OUTPUT_WEIGHT = 4 * (8 + 1 + CoinSelection.P2WPKH_SCRIPT_LENGTH);
     /** It waits for a better day when an output costs more than this part of it. */
     private static final int DEAR = 50;
@@ -25,7 +24,7 @@ final class SplitChange {
      * @return the outputs that are split off the change, mostly none
      */
     static List<Long> parts(long changeSat, LongStream othersSat, long reserveSat, int feeratePerKw) {
-        long partSat = Math.max(LEAST_SAT, reserveSat / MOST_COINS);
+        long partSat = Math.max(SweepPromise.LEAST_UTXO_SAT, reserveSat / MOST_COINS);
         long costSat = costSat(1, feeratePerKw);
         if (costSat * DEAR > partSat) {
             return List.of();

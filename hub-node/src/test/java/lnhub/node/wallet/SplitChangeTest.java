@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class SplitChangeTest {
     @Test
     void aReserveForAHundredChannelsIsAHundredCoins() {
-        // 100 channels of 50,000 sat (hub.chain.fee-reserve-*), 1 sat/vB. Now: 9 parts and the change.
-        assertThat(SplitChange.parts(20_000_000, LongStream.empty(), 5_000_000, 253)).hasSizeGreaterThanOrEqualTo(99);
+        // A hundred of the smallest UTXOs, at 1 sat/vB: 99 parts and the change.
+        assertThat(SplitChange.parts(20_000_000, LongStream.empty(), 6_000_000, 253)).hasSizeGreaterThanOrEqualTo(99);
     }
 }

@@ -14,9 +14,7 @@ final class Sweep {
     private static final long INCREMENTAL_PER_KW = 250;
     /** Until it is due, a transaction is replaced only for a feerate that is higher by one part in so many. */
     private static final int LEAST_STEP = 10;
-    /** Change is split in two, for the next claims, if each half is worth this much. */
-    private static final long LEAST_HALF_SAT = 50_000;
-    /** And so many times the fee of its output. */
+    /** Change is split in two, for the next claims, if each half is worth so many times the fee of its output. */
     private static final int TIMES_ITS_FEE = 100;
 
     final Batch batch;
@@ -105,10 +103,12 @@ final class Sweep {
         long fundsSat = fundsSat(part, utxos);
         long restSat = fundsSat - targetSat(part, weight(part, utxos, 2), wantedPerKw);
         boolean splits = !utxos.isEmpty() && restSat / 2
-                >= Math.max(LEAST_HALF_SAT, TIMES_ITS_FEE * feeSat(wantedPerKw, Batch.changeWeight(part.channel())));
+                >= Math.max(SweepPromise.LEAST_UTXO_SAT,
+                TIMES_ITS_FEE * feeSat(wantedPerKw, Batch.changeWeight(part.channel())));
         int changeOutputs = splits ? 2 : 1;
         long weight = weight(part, utxos, changeOutputs);
-        long mostSat = Math.min(mostSat(part, weight), Math.min(splits ? fundsSat - LEAST_HALF_SAT : fundsSat,
+        long mostSat = Math.min(mostSat(part, weight), Math.min(splits ? fundsSat - SweepPromise.LEAST_UTXO_SAT
+                : fundsSat,
                 allowanceSat));
         long bidSat = Math.min(targetSat(part, weight, wantedPerKw), mostSat);
         long feeSat = Math.max(bidSat, leastSat(weight, evicted));

@@ -14,6 +14,12 @@ public final class SweepPromise {
     /** F is offered so many blocks before a deadline: an outage of six and a reorganisation of two still fit. */
     public static final int LEAD_BLOCKS = 8;
 
+    /**
+     * The wallet splits its change into no smaller UTXOs. The child of a zero-fee commitment has room for twelve, which
+     * must pay F for a commitment whose slots the peer has filled.
+     */
+    public static final long LEAST_UTXO_SAT = 60_000;
+
     /** A commitment and its CPFP child. */
     private static final int CLOSE_VBYTES = 560;
     /** An output that the peer adds to the commitment by filling a slot. */

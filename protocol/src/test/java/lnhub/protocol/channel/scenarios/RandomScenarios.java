@@ -6,7 +6,8 @@ import lnhub.protocol.transactions.CommitmentFormat;
 
 /** Draws a scenario from a seed: inside the bounds of the promise, with just the reserve, or outside them. */
 public final class RandomScenarios {
-    private static final int UNIT_SAT = 50_000;
+    /** Wallets of earlier releases have UTXOs as small as this. */
+    private static final int FORMER_UNIT_SAT = 50_000;
     private static final int DEFAULT_SLOTS = 240;
     /** So much that the forwards stay within the share of a channel that one peer may take. */
     private static final long HUB_SAT = 200_000_000;
@@ -110,7 +111,8 @@ public final class RandomScenarios {
 
     /** As the wallet splits its change, or in a few large UTXOs, or in one. */
     private void wallet(long sat) {
-        int count = (int) Math.max(1, dice.pick(sat / UNIT_SAT, sat / UNIT_SAT, 8, 1));
+        long units = sat / (zeroFee ? SweepPromise.LEAST_UTXO_SAT : FORMER_UNIT_SAT);
+        int count = (int) Math.max(1, dice.pick(units, units, 8, 1));
         scenario.wallet(count, Math.ceilDiv(sat, count));
     }
 
