@@ -17,8 +17,7 @@ import lnhub.protocol.units.Bytes32;
  * @param raw all of it, as it was read
  */
 public record ChainTransaction(Bytes32 txid, int version, List<Input> inputs, List<TransactionOutput> outputs,
-        int lockTime,
-        Bytes raw) {
+        int lockTime, Bytes raw) {
     /** A block weighs at most 4,000,000, so no confirmed transaction has more bytes (BIP 141). */
     public static final int MAX_SIZE = 4_000_000;
 

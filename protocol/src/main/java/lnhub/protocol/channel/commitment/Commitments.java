@@ -74,7 +74,7 @@ public record Commitments(ChannelParams params, List<Funding> fundings, long loc
 
     public Commitments commitmentReceived(List<Update> updates, Signature signature, List<Signature> htlcSignatures) {
         Commitments next = proposing(List.of(), updates).step(Stage.Step.COMMITMENT_RECEIVED);
-        return next.with(List.of(funding().signed(signature, htlcSignatures)), localNumber + 1, next.remote, unacked,
+        return next.with(replacing(funding().signed(signature, htlcSignatures)), localNumber + 1, next.remote, unacked,
                 false);
     }
 
@@ -90,9 +90,13 @@ public record Commitments(ChannelParams params, List<Funding> fundings, long loc
                 remote.awaitingRevocation), unacked, commitmentSentLast);
     }
 
-    /** The same with news of its funding. */
+    /** With this in place of the funding that has the same output. */
     public Commitments with(Funding funding) {
-        return with(List.of(funding), localNumber, remote, unacked, commitmentSentLast);
+        return with(replacing(funding), localNumber, remote, unacked, commitmentSentLast);
+    }
+
+    private List<Funding> replacing(Funding next) {
+        return fundings.stream().map(known -> known.outPoint().equals(next.outPoint()) ? next : known).toList();
     }
 
     public Commitments withReceived(HtlcTable<Htlc.Received> received) {
@@ -128,8 +132,7 @@ public record Commitments(ChannelParams params, List<Funding> fundings, long loc
         }
         long gainedMsat = settling.receivedMsat() - settling.sentMsat();
         return new Commitments(params, fundings, localNumber, remote, localMsat + gainedMsat, remoteMsat - gainedMsat,
-                feerate,
-                nextFees, nextOffered, nextReceived, nextOfferedId, nextReceivedId, secrets, unacked,
+                feerate, nextFees, nextOffered, nextReceived, nextOfferedId, nextReceivedId, secrets, unacked,
                 commitmentSentLast, sentMsat + settling.sentMsat(), receivedMsat + settling.receivedMsat());
     }
 

@@ -82,9 +82,9 @@ interface LiveHandler extends StateHandler {
             case Command.FromPeer(ChannelReestablish theirs) when Reestablish.isLeftToTheError(state(), link, theirs) ->
                     Decision.none(link.contradicted());
             case Command.FromPeer message when link.isSilent() -> Reestablish.answer(state(), link, message, context);
-            case Command.FromPeer(ChannelReestablish theirs) when Reestablish.isLateProof(state(), link, theirs,
-                    context)
-                    -> Reestablish.lateProof(state(), link, theirs);
+            case Command.FromPeer(ChannelReestablish theirs)
+                    when Reestablish.isLateProof(state(), link, theirs, context) ->
+                    Reestablish.lateProof(state(), link, theirs);
             case Command.FromPeer message when link.phase() == Link.Phase.DOWN -> Decision.none(link);
             case Command.FromPeer message when !link.isUp() ->
                     Reestablish.receive(state(), link, message.message(), context);

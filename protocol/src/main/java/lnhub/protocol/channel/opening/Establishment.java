@@ -90,8 +90,7 @@ public final class Establishment {
         }
         // The peer's dust limit is not known yet: a reserve as high as the highest we accept fits any.
         SideParams local = Opening.ours(open.format(), open.fundingSat(), ChannelPolicy.MAX_DUST_LIMIT_SAT, features,
-                context,
-                open.closeScript());
+                context, open.closeScript());
         OpeningTerms terms = new OpeningTerms(open.ref(), open.remoteNodeId(), open.temporaryChannelId(), true,
                 open.announce(), open.format(), open.fundingSat(), open.pushMsat(),
                 CommitmentFeerate.opening(open.format(), context), local,

@@ -8,6 +8,7 @@ import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.DecisionDraft;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
@@ -26,9 +27,8 @@ public record FundingSignature(AwaitingSignature state) {
     public Decision neverFunded(Link link) {
         Decision ended = abandon(link, Closed.RESTARTED);
         return ended.and(Decision.of(ended.link(), new Effect.Alert("its opening was interrupted and is given up."
-                + " Should " + state.funded().funding().outPoint()
-                + " get into a block after all, restore it from a copy"
-                + " of channel.backup that is older than this")));
+                + " Should " + state.funded().funding().outPoint() + " get into a block after all, restore it from a"
+                + " copy of channel.backup that is older than this")));
     }
 
     public Decision findFunding(Link link) {
@@ -42,16 +42,15 @@ public record FundingSignature(AwaitingSignature state) {
             return abandon(link, "invalid signature of the first commitment in funding_signed");
         }
         OutPoint funding = commitments.funding().outPoint();
-        List<Effect> effects = state.funded().fundingTx().<List<Effect>>map(transaction ->
-                List.of(Live.watch(state.funded()),
+        Funded funded = state.funded();
+        List<Effect> effects = funded.fundingTx().<List<Effect>>map(transaction -> List.of(Live.watch(funded),
                         new Effect.PublishTx(transaction),
                         new Effect.Answer(new Effect.Outcome.FundingPublished(funding))))
-                .orElseGet(() ->
-                        List.of(Live.watch(state.funded()), new Effect.Answer(new Effect.Outcome.Agreed(funding))));
+                .orElseGet(() -> List.of(Live.watch(funded), new Effect.Answer(new Effect.Outcome.Agreed(funding))));
         Decision signed =
                 new Decision.Recorded(link, List.of(new Event.FundingSignedReceived(message.signature())), effects);
-        return state.funded().params().zeroConf() ? signed.and(Decision.of(link,
-                new Effect.Send(Readiness.channelReady(state.funded().params(), link, context.signer())))) : signed;
+        return funded.params().zeroConf() ? signed.and(Decision.of(link,
+                new Effect.Send(Readiness.channelReady(funded.params(), link, context.signer())))) : signed;
     }
 
     public Decision abandon(Link link, String reason) {
