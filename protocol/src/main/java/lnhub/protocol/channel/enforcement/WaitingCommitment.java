@@ -2,6 +2,7 @@ package lnhub.protocol.channel.enforcement;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.ClaimContext;
 import lnhub.protocol.channel.Command;
@@ -18,10 +19,13 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.FundedChannel;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.claims.PeerCommitmentClaims;
 import lnhub.protocol.sweep.SweepPromise;
 import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.transactions.Commitment;
+import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.Truc;
 import lnhub.protocol.units.Bytes;
 
 /**
@@ -29,8 +33,10 @@ import lnhub.protocol.units.Bytes;
  * Output" and "shared_anchor Output"; BOLT 5, "Failing a Channel").
  *
  * @param penaltySat what a revoked one gives us beyond our balance
+ * @param toRemoteSat of one whose state we have lost: all that we can take of it
  */
-record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSat, boolean ours, long penaltySat) {
+record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSat, boolean ours, long penaltySat,
+        OptionalLong toRemoteSat) {
     /** Of our balance one part in so many may be spent to have it sooner. */
     private static final int BALANCE_SHARE = 20;
     /** For so many blocks only the commitment in the mempool is paid for, unless an HTLC is due. */
@@ -56,7 +62,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
                 .filter(spend -> context.blockHeight() - spend.height() >= (due ? 1 : PATIENCE)).isPresent();
         return Stream.concat(seen.stream(), state.transaction().stream()
                 .flatMap(published -> ours(commitments, published, context).or(() -> peers(commitments, published))
-                        .stream())
+                        .or(() -> forgotten(state, published)).stream())
                 .filter(own -> seen.isEmpty() || hasWaited && !own.anchor.equals(seen.get().anchor))).toList();
     }
 
@@ -83,7 +89,8 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
                 : params.format().allowsCpfp() || ours ? AnchorClaim.of(channel, commitment)
                 : AnchorClaim.substitute(channel, parsed, Optional.empty());
         return anchor.map(claim -> new WaitingCommitment(claim, transaction,
-                params.format().commitmentWeight(commitment.htlcTransactions().size()), commitment.feeSat(), ours, 0));
+                params.format().commitmentWeight(commitment.htlcTransactions().size()), commitment.feeSat(), ours, 0,
+                OptionalLong.empty()));
     }
 
     /** One in which we had nothing lacks our anchor: the penalty for the peer's balance does as well. */
@@ -94,18 +101,37 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
         ChannelParams params = state.funded().params();
         FundedChannel channel = ChainClaims.channel(state.funded().commitments());
         ChainTransaction parsed = ChainTransaction.parse(transaction);
-        long outputsSat = parsed.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
-        int htlcs = parsed.outputs().size() - BALANCES - switch (params.format().anchorOutputs()) {
+        long eachSat = (long) params.format().htlcTxWeight(false) * context.feerates().feerateWithin(1) / 1000;
+        long takenSat = parsed.outputs().stream().mapToLong(output -> Math.max(0, output.amountSat() - eachSat)).sum();
+        return AnchorClaim.of(channel, parsed).or(() -> AnchorClaim.substitute(channel, parsed, Optional.of(kind)))
+                .map(anchor -> parsed(state, anchor, parsed,
+                        Math.max(0, takenSat - state.funded().commitments().localMsat() / 1000), OptionalLong.empty()));
+    }
+
+    /** After a data loss only the peer's can end the channel, and a zero-fee one does not confirm without a child. */
+    private static Optional<WaitingCommitment> forgotten(OnChain state, Bytes transaction) {
+        ChainTransaction parsed = ChainTransaction.parse(transaction);
+        if (!state.lost() || parsed.version() != Truc.VERSION) {
+            return Optional.empty();
+        }
+        FundedChannel channel = ChainClaims.channel(state.funded().commitments());
+        return PeerCommitmentClaims.toRemote(channel, parsed, 0).stream().findFirst()
+                .flatMap(toRemote -> AnchorClaim.of(channel, parsed)
+                        .map(anchor -> parsed(state, anchor, parsed, 0, OptionalLong.of(toRemote.amountSat()))));
+    }
+
+    /** One of the peer's that we cannot build: its outputs tell weight and fee. */
+    private static WaitingCommitment parsed(OnChain state, Claim anchor, ChainTransaction commitment, long penaltySat,
+            OptionalLong toRemoteSat) {
+        CommitmentFormat format = state.funded().params().format();
+        long outputsSat = commitment.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
+        int htlcs = commitment.outputs().size() - BALANCES - switch (format.anchorOutputs()) {
             case NONE -> 0;
             case SHARED -> 1;
             case ONE_PER_SIDE -> 2;
         };
-        long eachSat = (long) params.format().htlcTxWeight(false) * context.feerates().feerateWithin(1) / 1000;
-        long takenSat = parsed.outputs().stream().mapToLong(output -> Math.max(0, output.amountSat() - eachSat)).sum();
-        return AnchorClaim.of(channel, parsed).or(() -> AnchorClaim.substitute(channel, parsed, Optional.of(kind)))
-                .map(anchor -> new WaitingCommitment(anchor, transaction, params.format().commitmentWeight(htlcs),
-                        state.funded().funding().capacitySat() - outputsSat, false,
-                        Math.max(0, takenSat - state.funded().commitments().localMsat() / 1000)));
+        return new WaitingCommitment(anchor, commitment.raw(), format.commitmentWeight(htlcs),
+                state.funded().funding().capacitySat() - outputsSat, false, penaltySat, toRemoteSat);
     }
 
     /** Its budget is half of the HTLCs that are due. What can wait adds only what F or the estimate costs. */
@@ -113,10 +139,11 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
         Commitments commitments = state.funded().commitments();
         HtlcStakes stakes = HtlcStakes.of(state, context);
         int dueHeight = stakes.nextHeight() + SweepPromise.LEAD_BLOCKS;
-        long dueSat = stakes.claimable().filter(htlc -> stakes.commitmentDeadline(htlc) <= dueHeight)
+        List<Htlc> htlcs = toRemoteSat.isPresent() ? List.of() : stakes.claimable().toList();
+        long dueSat = htlcs.stream().filter(htlc -> stakes.commitmentDeadline(htlc) <= dueHeight)
                 .mapToLong(stakes::atStakeSat).sum();
-        long htlcsSat = stakes.claimable().mapToLong(Htlc::amountMsat).sum() / 1000;
-        long balanceSat = commitments.localMsat() / 1000;
+        long htlcsSat = htlcs.stream().mapToLong(Htlc::amountMsat).sum() / 1000;
+        long balanceSat = toRemoteSat.orElse(commitments.localMsat() / 1000);
         long patientSat = (htlcsSat - dueSat + penaltySat) / 2 + balanceSat / BALANCE_SHARE;
         long usualSat = 2L * Math.max(SweepPromise.FEERATE_PER_KW, context.feerates().feerateWithin(1))
                 * (weight + ClaimWeight.CHILD_WEIGHT) / 1000;
@@ -124,9 +151,9 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
         // not make us pay more than we get.
         boolean ordered = !commitments.params().format().funderPaysFee() && state.reason().equals(OnChain.BY_OPERATOR);
         long budgetSat = dueSat / 2 + (ordered ? usualSat : Math.min(patientSat, usualSat));
-        int deadline = stakes.commitmentDeadline();
+        int deadline = toRemoteSat.isPresent() ? SweepRequest.NO_DEADLINE : stakes.commitmentDeadline();
         long valueSat = deadline == SweepRequest.NO_DEADLINE ? htlcsSat + penaltySat + balanceSat
-                : stakes.claimable().mapToLong(stakes::atStakeSat).sum();
+                : htlcs.stream().mapToLong(stakes::atStakeSat).sum();
         SweepRequest.Parent parent = new SweepRequest.Parent(weight, feeSat,
                 chain.spend().map(seen -> context.blocksWaited(seen.height())).orElse(0),
                 ours ? ClaimWeight.ofOwedHtlcs(commitments) : 0,

@@ -33,6 +33,10 @@ class UndoneCloseOfALostChannelTest {
         chained.alice = new ChainEnd(restored, ledger, chained.book);
         chained.alice.tell(new Command.Restore(before.commitments().params(), before.commitments().funding().output(),
                 Optional.empty(), 1));
+        if (!format.funderPaysFee()) {
+            chained.alice.earn(1);
+            chained.alice.tell(new Command.FundingDeep(chained.pair.scid));
+        }
         theBalanceComesBack(chained);
     }
 
@@ -45,7 +49,23 @@ class UndoneCloseOfALostChannelTest {
         theBalanceComesBack(chained);
     }
 
+    @ParameterizedTest
+    @EachFormat
+    void andWhereHisCommitmentIsLaterThanAllSheKnows(CommitmentFormat format) {
+        ChainedPair chained = ChainedPair.open(format, ledger);
+        End now = chained.alice.end;
+        Journal older = now.journal.copy(now.node);
+        chained.pair.pay(chained.pair.bob, 1, 100_000_000);
+        chained.pair.exchange();
+        chained.pair.disconnect();
+        chained.alice = new ChainEnd(new End(now.node, older, chained.pair.bob.node), ledger, chained.book);
+        chained.alice.earn(format.funderPaysFee() ? 0 : 1);
+        chained.alice.restart();
+        theBalanceComesBack(chained);
+    }
+
     private void theBalanceComesBack(ChainedPair chained) {
+        long beforeSat = chained.gainedSat(chained.alice);
         chained.bob.tell(new Command.ForceClose("the peer asks for it"));
         chained.mine(1);
         assertThat(chained.spender()).as("his commitment").isPresent();
@@ -59,7 +79,7 @@ class UndoneCloseOfALostChannelTest {
 
         chained.mine(300);
 
-        assertThat(chained.gainedSat(chained.alice)).as("what she has got of her balance")
+        assertThat(chained.gainedSat(chained.alice) - beforeSat).as("what she has got of her balance")
                 .isGreaterThan(HALF_SAT - 50_000);
         assertThat(chained.alice.end.journal.has(Event.ForceCloseStarted.class))
                 .as("a commitment of hers was published").isFalse();
