@@ -36,7 +36,7 @@ final class ClaimAssertions {
     }
 
     static ClaimTransaction single(TestChain chain, Scene scene, Claim claim) {
-        boolean needsFee = scene.format().allowsCpfp()
+        boolean needsFee = !scene.format().htlcPaysFee()
                 && (claim.kind() == Kind.HTLC_TIMEOUT || claim.kind() == Kind.HTLC_SUCCESS);
         return Scene.built(List.of(claim), needsFee ? List.of(chain.coin(50_000)) : List.of());
     }

@@ -53,7 +53,7 @@ class ClaimPropertiesTest {
         long received = 0;
         assertThat(claims).allMatch(claim -> claim.isMature(H + 1_000));
         for (List<Claim> batch : Scene.batches(claims, H + 1_000)) {
-            boolean needsFee = scene.format().allowsCpfp() && batch.getFirst().secondStage().isPresent();
+            boolean needsFee = !scene.format().htlcPaysFee() && batch.getFirst().secondStage().isPresent();
             List<FeeInput> coins = needsFee ? List.of(chain.coin(100_000)) : List.of();
             ClaimResult result = ClaimTransaction.build(new ClaimRequest(batch, coins, Scene.SWEEP, 253, 100_000, 0,
                     ClaimRequest.Unconfirmed.NONE));
@@ -129,9 +129,13 @@ class ClaimPropertiesTest {
         }
         long anchorsSat = commitment.outputs().stream().filter(output -> output.htlc().isEmpty()
                 && output.output().amountSat() == Trimming.ANCHOR_SAT).count() * Trimming.ANCHOR_SAT;
+        if (scene.format() == CommitmentFormat.ZERO_FEE) {
+            anchorsSat = Math.min(240, testCase.spec().htlcs().stream().mapToLong(each -> each.amountMsat() / 1000)
+                    .filter(amountSat -> amountSat < Scene.DUST_SAT).sum());
+        }
         assertThat(claimAll(scene, chain, claims))
                 .isEqualTo(Scene.CAPACITY_SAT - commitment.feeSat() - anchorsSat - lostSat);
-        assertThat(scene.format().allowsCpfp() ? lostSat : 0).isZero();
+        assertThat(scene.format() == CommitmentFormat.STATIC_REMOTE_KEY ? 0 : lostSat).isZero();
     }
 
     private static List<Claim> secondStages(Scene scene, Commitment commitment) {

@@ -18,6 +18,7 @@ import lnhub.protocol.transactions.EachFormat;
 import lnhub.protocol.transactions.Interpreter;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -149,14 +150,14 @@ class ClaimTransactionTest {
     }
 
     @ParameterizedTest
-    @EachFormat
+    @ValueSource(strings = {"STATIC_REMOTE_KEY", "ANCHORS"})
     void aTransactionAboveTheStandardWeightIsRefused(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         List<CommitmentHtlc> htlcs = IntStream.range(0, CommitmentSpec.MAX_HTLCS)
                 .mapToObj(i -> Scene.htlc(false, i, 10_000, H + 40)).toList();
         List<Claim> claims = claims(scene, scene.chain(), htlcs);
         ClaimResult result = ClaimTransaction.build(ClaimRequest.of(claims, Scene.SWEEP, 253, Scene.CAPACITY_SAT));
-        if (format.allowsCpfp()) {
+        if (format == CommitmentFormat.ANCHORS) {
             assertThat(refused(result).why()).contains("at most 400000");
             assertThat(refused(ClaimTransaction.paying(claims, List.of(), Scene.SWEEP, 200_000, 1)).why())
                     .contains("at most 400000");
@@ -165,9 +166,21 @@ class ClaimTransactionTest {
         }
     }
 
+    /** BIP 431: 10,000 virtual bytes. */
+    @Test
+    void htlcTransactionsOfVersion3AreRefusedAboveTheirWeight() {
+        Scene scene = Scene.of(CommitmentFormat.ZERO_FEE);
+        TestChain chain = scene.chain();
+        Commitment commitment = scene.ours(NUMBER, Scene.spec(30_000_000,
+                IntStream.range(0, 114).mapToObj(i -> Scene.htlc(false, i, 10_000, H + 40)).toList()));
+        List<Claim> claims = Scene.only(scene.ourClaims(commitment, NUMBER), Kind.HTLC_SUCCESS);
+        assertThat(refused(ClaimTransaction.paying(claims, List.of(chain.coin(100_000)), Scene.SWEEP, 50_000, 1)).why())
+                .contains("at most 40000 ");
+    }
+
     /** The anchor and a coin pay for the commitment as well: together they reach the rate. */
     @ParameterizedTest
-    @ValueSource(strings = "ANCHORS")
+    @ValueSource(strings = {"ANCHORS", "ZERO_FEE"})
     void anAnchorPaysForItsCommitment(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         for (boolean ours : new boolean[] {true, false}) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import lnhub.protocol.claims.Claim.Kind;
 import lnhub.protocol.claims.PenaltyClaims.Found;
@@ -19,16 +20,15 @@ import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentHtlc;
-import lnhub.protocol.transactions.CommitmentSpec;
 import lnhub.protocol.transactions.EachFormat;
 import lnhub.protocol.transactions.KeyDerivation;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.PerCommitment;
 import lnhub.protocol.transactions.TransactionOutput;
-import lnhub.protocol.transactions.Trimming;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A revoked commitment: everything is taken, whatever the cheater does in the meantime. */
@@ -60,7 +60,7 @@ class PenaltyTest {
         }
 
         ChainTransaction cheat(List<Claim> claims, long height) {
-            List<FeeInput> coins = scene.format().allowsCpfp() ? List.of(chain.coin(90_000)) : List.of();
+            List<FeeInput> coins = scene.format().htlcPaysFee() ? List.of() : List.of(chain.coin(90_000));
             ClaimTransaction transaction = Scene.built(claims, coins);
             return chain.confirm(chain.signCoins(transaction.signed(scene.mirrored().signer())), height);
         }
@@ -76,7 +76,12 @@ class PenaltyTest {
         assertThat(found.htlcs()).hasSize(6);
         assertEachValid(breach.chain(), breach.scene(), found.claims());
         assertValidFromItsHeight(breach.chain(), breach.scene(), Scene.built(found.claims(), List.of()));
-        long anchors = format.allowsCpfp() ? 2 * Trimming.ANCHOR_SAT : 0;
+        long anchors = switch (format) {
+            case CommitmentFormat.StaticRemoteKey _ -> 0;
+            case CommitmentFormat.Anchors _ -> 660;
+            // The trimmed HTLC.
+            case CommitmentFormat.ZeroFee _ -> 200;
+        };
         assertThat(found.claims().stream().mapToLong(Claim::amountSat).sum())
                 .isEqualTo(Scene.CAPACITY_SAT - breach.commitment().feeSat() - anchors);
     }
@@ -128,7 +133,7 @@ class PenaltyTest {
         List<Claim> htlcs = Scene.only(found.claims(), Kind.PENALTY_HTLC);
         ClaimTransaction batch = Scene.built(htlcs, List.of());
         Bytes signed = assertValidFromItsHeight(chain, breach.scene(), batch);
-        List<Claim> successes = breach.cheaters(Kind.HTLC_SUCCESS).subList(0, format.allowsCpfp() ? 2 : 1);
+        List<Claim> successes = breach.cheaters(Kind.HTLC_SUCCESS).subList(0, format.htlcPaysFee() ? 1 : 2);
         ChainTransaction second = breach.cheat(successes, H + 2);
         assertThatThrownBy(() -> chain.check(signed, H + 3)).hasMessageContaining("spent or unknown");
         Map<OutPoint, Claim> taken = breach.penalty().ofSecondStage(found.htlcs().keySet(), second, H + 2);
@@ -146,7 +151,7 @@ class PenaltyTest {
 
     /** The cheater's batch may hold anything besides: other inputs first, other outputs, his own order. */
     @ParameterizedTest
-    @ValueSource(strings = "ANCHORS")
+    @ValueSource(strings = {"ANCHORS", "ZERO_FEE"})
     void secondStagesAreFoundByTheirIndex(CommitmentFormat format) {
         Breach breach = Breach.of(format, Scene.someHtlcs());
         Found found = breach.found();
@@ -214,18 +219,18 @@ class PenaltyTest {
         assertThat(breach.penalty().of(breach.confirmed(), NUMBER + 20, records, H).htlcs().keySet()).isEmpty();
     }
 
-    /** 483 each way: what can be raced for in one transaction, what cannot yet in another, the balances in two more. */
+    /** What can be raced for in one transaction, what cannot yet in another, the balances in two more. */
     @Tag("proof")
     @ParameterizedTest
-    @EachFormat
-    void aFullCommitmentIsTaken(CommitmentFormat format) {
-        List<CommitmentHtlc> htlcs = IntStream.range(0, CommitmentSpec.MAX_HTLCS)
+    @CsvSource({"STATIC_REMOTE_KEY, 483", "ANCHORS, 483", "ZERO_FEE, 114"})
+    void aFullCommitmentIsTaken(CommitmentFormat format, int eachWay) {
+        List<CommitmentHtlc> htlcs = IntStream.range(0, 2 * eachWay)
                 .mapToObj(i -> Scene.htlc(i % 2 == 0, i, 10_000 + i % 3, H + 40 + i % 5)).toList();
         Breach breach = Breach.of(format, htlcs);
         Found found = breach.found();
-        assertThat(found.claims()).hasSize(968);
+        assertThat(found.claims()).hasSize(2 * eachWay + 2);
         Collection<List<Claim>> batches = Scene.batches(found.claims(), H + 1);
-        assertThat(batches).extracting(List::size).containsExactlyInAnyOrder(1, 1, 483, 483);
+        assertThat(batches).extracting(List::size).containsExactlyInAnyOrder(1, 1, eachWay, eachWay);
         for (List<Claim> batch : batches) {
             ClaimTransaction transaction = Scene.built(batch, List.of());
             breach.chain().confirm(transaction.signed(breach.scene().signer()), H + 1);
@@ -236,10 +241,11 @@ class PenaltyTest {
     /** And the same from our own commitment: with anchors in batches, without one by one. */
     @Tag("proof")
     @ParameterizedTest
-    @EachFormat
-    void aFullCommitmentOfOursIsClaimed(CommitmentFormat format) {
+    @CsvSource({"STATIC_REMOTE_KEY, 483, 966, 966, 1", "ANCHORS, 483, 2, 4, 483", "ZERO_FEE, 114, 2, 4, 57"})
+    void aFullCommitmentOfOursIsClaimed(CommitmentFormat format, int eachWay, int fewestBatches, int mostBatches,
+            int perTransaction) {
         Scene scene = Scene.of(format);
-        List<CommitmentHtlc> htlcs = IntStream.range(0, CommitmentSpec.MAX_HTLCS)
+        List<CommitmentHtlc> htlcs = IntStream.range(0, 2 * eachWay)
                 .mapToObj(i -> Scene.htlc(i % 2 == 0, i, 10_000 + i % 3, H + 40)).toList();
         Commitment commitment = scene.ours(NUMBER, Scene.spec(30_000_000, htlcs));
         TestChain chain = scene.chain();
@@ -248,9 +254,10 @@ class PenaltyTest {
         Collection<List<Claim>> batches = Scene.batches(claims, H + 41);
         assertThat(claims).filteredOn(claim -> !claim.isMature(H + 41)).extracting(Claim::kind)
                 .containsExactly(Kind.DELAYED);
-        assertThat(batches).hasSizeBetween(format.allowsCpfp() ? 2 : 966, format.allowsCpfp() ? 4 : 966);
-        for (List<Claim> batch : batches) {
-            List<FeeInput> coins = format.allowsCpfp() ? List.of(chain.coin(1_000_000)) : List.of();
+        assertThat(batches).hasSizeBetween(fewestBatches, mostBatches);
+        for (List<Claim> batch : batches.stream()
+                .flatMap(all -> all.stream().gather(Gatherers.windowFixed(perTransaction))).toList()) {
+            List<FeeInput> coins = format.htlcPaysFee() ? List.of() : List.of(chain.coin(1_000_000));
             chain.confirm(chain.signCoins(Scene.built(batch, coins).signed(scene.signer())), H + 41);
         }
     }

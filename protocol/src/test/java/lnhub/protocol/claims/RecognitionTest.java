@@ -91,7 +91,7 @@ class RecognitionTest {
     @ParameterizedTest
     @EachFormat
     void commitmentsOfHtlcsAlone(CommitmentFormat format) {
-        long dust = format.commitmentWeight(1) + format.anchorsSat() + 100;
+        long dust = (format.funderPaysFee() ? format.commitmentWeight(1) : 0) + format.anchorsSat() + 100;
         List<CommitmentHtlc> all = List.of(Scene.htlc(true, 1, Scene.CAPACITY_SAT - dust, Scene.HEIGHT));
         Scene scene = Scene.of(format, false);
         Commitment theirs = scene.theirs(3, Scene.spec(0, all));

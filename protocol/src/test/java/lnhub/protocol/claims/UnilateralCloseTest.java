@@ -40,7 +40,7 @@ class UnilateralCloseTest {
         List<Claim> claims = scene.ourClaims(commitment, NUMBER);
         assertThat(claims).hasSize(1 + 3 + 3);
         assertEachValid(chain, scene, claims);
-        int csv = format.allowsCpfp() ? 1 : 0;
+        int csv = format == CommitmentFormat.ANCHORS ? 1 : 0;
         assertThat(Scene.only(claims, Kind.DELAYED)).singleElement().satisfies(claim -> {
             assertThat(claim.fromHeight()).isEqualTo(H + 144);
             assertThat(claim.deadline()).isEqualTo(Claim.NO_DEADLINE);
@@ -97,7 +97,7 @@ class UnilateralCloseTest {
 
     /** Several second stages and a coin in one transaction, with an output for the change and without. */
     @ParameterizedTest
-    @ValueSource(strings = "ANCHORS")
+    @ValueSource(strings = {"ANCHORS", "ZERO_FEE"})
     void secondStagesOfOneLockTimeAreBatched(CommitmentFormat format) {
         Scene scene = Scene.of(format);
         Commitment commitment = scene.ours(NUMBER, Scene.spec(30_000_000, Scene.someHtlcs()));

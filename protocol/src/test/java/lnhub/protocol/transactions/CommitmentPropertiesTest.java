@@ -110,7 +110,7 @@ class CommitmentPropertiesTest {
         for (HtlcTransaction htlc : commitment.htlcTransactions()) {
             byte[] htlcScript = htlc.witnessScript().toArray();
             long amountSat = htlc.htlc().amountMsat() / 1000;
-            int otherType = testCase.channel().format().allowsCpfp() ? 0x83 : 1;
+            int otherType = testCase.channel().format() == CommitmentFormat.STATIC_REMOTE_KEY ? 1 : 0x83;
             checkHashes(htlc.unsignedTransaction(), htlc.txid(), htlcScript, amountSat, 1, htlc.holderSighash());
             checkHashes(htlc.unsignedTransaction(), htlc.txid(), htlcScript, amountSat, otherType,
                     htlc.otherSighash());

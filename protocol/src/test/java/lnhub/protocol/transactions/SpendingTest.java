@@ -90,7 +90,7 @@ class SpendingTest {
         CommitmentOutput toOther = commitment.outputs().get(index);
         OutPoint outPoint = new OutPoint(commitment.txid(), index);
         PrivateKey key = TestChannel.OTHER.paymentBase();
-        if (format.allowsCpfp()) {
+        if (format == CommitmentFormat.ANCHORS) {
             Spend spend = new Spend(outPoint, toOther.output(), toOther.witnessScript());
             spend.check(1, 0, key);
             assertThatThrownBy(() -> spend.check(0, 0, key)).isInstanceOf(RuntimeException.class);
@@ -174,7 +174,7 @@ class SpendingTest {
 
     /** BOLT 5, "Generation of HTLC Transactions": the counterparty's signature survives an added input and output. */
     @ParameterizedTest
-    @ValueSource(strings = "ANCHORS")
+    @ValueSource(strings = {"ANCHORS", "ZERO_FEE"})
     void holderAddsInputsThatPayTheFee(CommitmentFormat format) {
         Commitment commitment = commitment(format);
         HtlcTransaction htlc = commitment.htlcTransactions().getFirst();

@@ -10,6 +10,7 @@ import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.Rogue;
 import lnhub.protocol.channel.kit.SimLedger;
+import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.EachFormat;
@@ -33,10 +34,14 @@ class WhereClaimsPayTest {
         return chained.book.unspentSat(script).values().stream().mapToLong(Long::longValue).sum();
     }
 
-    private static void requireAllThere(ChainedPair chained) {
+    private static void requireAllThere(ChainedPair chained, boolean withChild) {
         chained.mineUntilClosed(chained.alice, SOON);
         assertThat(paidSat(chained, ChainedPair.closeScript(chained.alice))).as("where the channel closes to").isZero();
-        assertThat(paidSat(chained, TODAY)).as("today's wallet").isBetween(HALF_SAT - 50_000, HALF_SAT);
+        // The change of a commitment's child goes there too.
+        TestNode alice = chained.pair.alice.node;
+        long coinsSat = alice.wallet.coins() * alice.wallet.coinSat() - paidSat(chained, alice.coinScript());
+        assertThat(coinsSat).as("coins that were spent").isEqualTo(withChild ? alice.wallet.coinSat() : 0);
+        assertThat(paidSat(chained, TODAY) - coinsSat).as("today's wallet").isBetween(HALF_SAT - 50_000, HALF_SAT);
     }
 
     @ParameterizedTest
@@ -45,7 +50,7 @@ class WhereClaimsPayTest {
         for (boolean ours : new boolean[] {true, false}) {
             ChainedPair chained = open(format);
             (ours ? chained.alice : chained.bob).tell(new Command.ForceClose("test"));
-            requireAllThere(chained);
+            requireAllThere(chained, ours && !format.funderPaysFee());
         }
     }
 
@@ -62,7 +67,7 @@ class WhereClaimsPayTest {
         assertThat(((OnChain) chained.alice.end.state()).claims()).isEmpty();
         chained.pair.alice.node.walletIsSilent = false;
         chained.alice.tell(new Command.PayDebts());
-        requireAllThere(chained);
+        requireAllThere(chained, false);
     }
 
     @Test

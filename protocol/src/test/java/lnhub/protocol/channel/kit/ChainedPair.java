@@ -22,6 +22,7 @@ import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.Truc;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -175,7 +176,8 @@ public final class ChainedPair {
 
     /** What an end has got out of the channel, its fees for claims not counted, nor anchors. */
     public long gainedSat(ChainEnd end) {
-        long anchorsSat = spender().map(commitment -> book.spentSat(end.end.node, commitment, ANCHOR_SAT)).orElse(0L);
+        long anchorsSat = spender().map(commitment -> book.spentSat(end.end.node, commitment, ChainedPair::isAnchor))
+                .orElse(0L);
         return book.grossSat(end.end.node, Set.of(closeScript(end))) - anchorsSat
                 - (end == alice ? aliceBeganSat : bobBeganSat);
     }
@@ -194,8 +196,22 @@ public final class ChainedPair {
     /** The fee of the commitment in the chain, what it has for dust included. */
     public long commitmentFeeSat() {
         List<TransactionOutput> outputs = spender().orElseThrow().outputs();
-        return CAPACITY_SAT - outputs.stream().mapToLong(TransactionOutput::amountSat)
-                .filter(amountSat -> amountSat != ANCHOR_SAT).sum();
+        return CAPACITY_SAT - outputs.stream().filter(output -> !isAnchor(output))
+                .mapToLong(TransactionOutput::amountSat).sum();
+    }
+
+    private static boolean isAnchor(TransactionOutput output) {
+        return output.amountSat() == ANCHOR_SAT || output.scriptPubkey().equals(Truc.ANCHOR_SCRIPT);
+    }
+
+    /** What the holder of this commitment has to publish: a zero-fee one with a child. It may take a block. */
+    public List<Bytes> packageOf(Rogue.Kept kept) {
+        int height = ledger.height();
+        List<Bytes> transactions = AnchorChild.packageOf(kept.transaction(), ledger, book);
+        if (ledger.height() > height) {
+            catchUp();
+        }
+        return transactions;
     }
 
     /** The transaction that has spent the funding output. */

@@ -29,7 +29,11 @@ public final class CoinSpend {
     }
 
     public static Bytes unsigned(List<OutPoint> coins, List<TransactionOutput> outputs) {
-        StringBuilder hex = new StringBuilder("02000000" + count(coins.size()));
+        return unsigned(2, coins, outputs);
+    }
+
+    public static Bytes unsigned(int version, List<OutPoint> coins, List<TransactionOutput> outputs) {
+        StringBuilder hex = new StringBuilder("%02x000000".formatted(version) + count(coins.size()));
         coins.forEach(coin -> hex.append(coin.txid().toHex())
                 .append("%08x".formatted(Integer.reverseBytes(coin.index()))).append("00" + "fdffffff"));
         hex.append(count(outputs.size()));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.TestChain;
@@ -148,10 +149,15 @@ public final class Ledgerbook {
 
     /** The sum of a transaction's outputs over just this amount that a node has taken. */
     public long spentSat(TestNode node, ChainTransaction transaction, long amountSat) {
+        return spentSat(node, transaction, output -> output.amountSat() == amountSat);
+    }
+
+    long spentSat(TestNode node, ChainTransaction transaction, Predicate<TransactionOutput> which) {
         Set<OutPoint> outputs = new HashSet<>(outputs(transaction).keySet());
-        outputs.removeIf(output -> known.get(output).amountSat() != amountSat);
-        return amountSat * spends(outputs).values().stream().filter(spend ->
-                isMadeBy(spend.transaction().txid(), node)).count();
+        outputs.removeIf(output -> !which.test(transaction.outputs().get(output.index())));
+        return spends(outputs).entrySet().stream()
+                .filter(spend -> isMadeBy(spend.getValue().transaction().txid(), node))
+                .mapToLong(spend -> paidSat(spend.getKey())).sum();
     }
 
     /** The fees of the transactions that a node has made and that do not spend a funding output. */

@@ -256,7 +256,7 @@ public final class CommitmentTable {
                 publisher.tell(new Command.PayDebts());
                 publisher.tell(new Command.ForceClose("the table wants it"));
             } else {
-                publisher.publish(List.of(which.transaction()));
+                publisher.publish(chained.packageOf(which));
                 publisher.mute = true;
                 chained.peerOf(publisher).asleepUntil = chained.ledger.height() + (int) which.number() % 3;
                 grab();
@@ -265,7 +265,8 @@ public final class CommitmentTable {
 
         /** It is quicker than its victim, which sees the same block only after it. */
         private void grab() {
-            if (then != Then.GRABS) {
+            // An unconfirmed zero-fee commitment has one child only, and that must spend its anchor.
+            if (then != Then.GRABS || !format.funderPaysFee() && chained.spender().isEmpty()) {
                 return;
             }
             int confirmedAt = chained.book.chain().stream().filter(mined -> mined.transaction().txid()
@@ -291,7 +292,8 @@ public final class CommitmentTable {
             long victimsSat = 0;
             for (CommitmentOutput output : which.commitment().outputs()) {
                 boolean anchor = output.kind() == CommitmentOutput.Kind.HOLDER_ANCHOR
-                        || output.kind() == CommitmentOutput.Kind.OTHER_ANCHOR;
+                        || output.kind() == CommitmentOutput.Kind.OTHER_ANCHOR
+                        || output.kind() == CommitmentOutput.Kind.SHARED_ANCHOR;
                 outputsSat += anchor ? 0 : output.output().amountSat();
                 victimsSat += !anchor && (revoked || isVictims(output, victim)) ? output.output().amountSat() : 0;
             }

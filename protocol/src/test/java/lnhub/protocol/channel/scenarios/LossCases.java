@@ -220,6 +220,13 @@ public final class LossCases {
         chained.pair.disconnect();
         chained.alice.tell(new Command.ForceClose("test"));
         ledger.crash();
+        if (!format.funderPaysFee()) {
+            // Its child waits until the funding is deep.
+            chained.mine(1 + chained.pair.alice.node.policy.minimumDepth());
+            if (ledger.isKnown(chained.pair.funding.txid())) {
+                chained.alice.tell(new Command.FundingDeep(chained.pair.scid));
+            }
+        }
         chained.mineUntilClosed(chained.alice, MOST_BLOCKS);
         assertThat(chained.gainedSat(chained.alice)).isEqualTo(ChainedPair.CAPACITY_SAT - chained.commitmentFeeSat());
     }

@@ -76,7 +76,7 @@ public final class OnChainCases {
     /** The commitment, and what took its outputs, leave the chain; the peer's commitment comes instead. */
     public void aReorganisationSwapsTheCommitments(CommitmentFormat format) {
         ChainedPair chained = open(format);
-        Rogue bob = keeping(chained);
+        List<Bytes> theirs = chained.packageOf(keeping(chained).kept().getLast());
         chained.alice.tell(new Command.ForceClose("test"));
         chained.mine(2);
         fulfillFirst(chained);
@@ -84,7 +84,7 @@ public final class OnChainCases {
         Bytes32 first = chained.spender().orElseThrow().txid();
         chained.undo(5);
         ledger.forget(first);
-        chained.bob.publish(List.of(bob.kept().getLast().transaction()));
+        chained.bob.publish(theirs);
         chained.mine(1);
         assertThat(chained.spender().orElseThrow().txid()).isNotEqualTo(first);
         check(chained);
@@ -97,13 +97,14 @@ public final class OnChainCases {
         chained.pair.pay(chained.pair.alice, 1, 100_000_000, ledger.height() + 60);
         Rogue bob = keeping(chained);
         chained.pair.exchange();
+        List<Bytes> revoked = chained.packageOf(bob.kept().getFirst());
         chained.bob.tell(new Command.ForceClose("test"));
         chained.mine(4);
         Bytes32 first = chained.spender().orElseThrow().txid();
         chained.bob.mute = true;
         chained.undo(4);
         ledger.forget(first);
-        assertThat(ledger.publish(List.of(bob.kept().getFirst().transaction()))).isEmpty();
+        assertThat(ledger.publish(revoked)).isEmpty();
         chained.mineUntilClosed(chained.alice, MOST_BLOCKS);
         assertThat(chained.alice.alerts).anyMatch(alert -> alert.contains("revoked commitment 0"));
         assertThat(chained.gainedSat(chained.alice))
@@ -122,7 +123,7 @@ public final class OnChainCases {
             chained.ends().forEach(ChainEnd::react);
         }
         assertThat(chained.alice.revoked).isNotEmpty();
-        chained.bob.publish(List.of(bob.kept().getFirst().transaction()));
+        chained.bob.publish(chained.packageOf(bob.kept().getFirst()));
         chained.bob.mute = true;
         chained.mineUntilClosed(chained.alice, MOST_BLOCKS);
         assertThat(chained.gainedSat(chained.alice))

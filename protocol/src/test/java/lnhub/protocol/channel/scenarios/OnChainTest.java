@@ -53,7 +53,8 @@ class OnChainTest {
         chained.mineUntilClosed(chained.alice, 40);
         chained.mineUntilClosed(chained.bob, 40);
         assertThat(chained.gainedSat(chained.alice)).isEqualTo(HALF_SAT - feesSat);
-        assertThat(chained.book.refusals).isEmpty();
+        assertThat(chained.book.refused()).as("only a zero-fee commitment, until it has its child")
+                .isEqualTo(format.funderPaysFee() ? Set.of() : Set.of("A: mempool min fee not met"));
     }
 
     /** An HTLC each way that is never fulfilled comes back, and its origin is told once that is buried. */

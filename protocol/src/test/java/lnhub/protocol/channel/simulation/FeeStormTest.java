@@ -56,7 +56,7 @@ class FeeStormTest {
         Random random = new Random(seed);
         Pair pair = Pair.open(format, CAPACITY_SAT, (long) (CAPACITY_SAT * 900 * random.nextDouble()));
         pair.checksTransactions = false;
-        if (!format.allowsCpfp()) {
+        if (format.htlcPaysFee()) {
             // A rate that falls below his estimate under large HTLCs does close it, see RateThatNoBlockTakesTest.
             pair.bob.node.feeratePerKw = LOWEST;
         }
