@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.UnaryOperator;
 import lnhub.protocol.channel.ChannelState;
@@ -13,7 +14,9 @@ import lnhub.protocol.channel.Debts;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.simulation.StoredSimulation;
+import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Test;
 
 /** The channels of the simulation live on what Kryo has written and read: every record, and a state per recovery. */
@@ -38,17 +41,22 @@ class SimulationOverKryoTest {
     @Test
     void channelsSurviveEveryScheduleOnWhatWasReadBack() {
         AtomicIntegerArray stored = new AtomicIntegerArray(2);
+        AtomicInteger zeroFeeOnChain = new AtomicInteger();
         int forwards = new StoredSimulation(record -> {
             stored.incrementAndGet(0);
             return event(record);
         }, state -> {
             stored.incrementAndGet(1);
+            if (state instanceof OnChain ending && ending.funded().params().format() == CommitmentFormat.ZERO_FEE) {
+                zeroFeeOnChain.incrementAndGet();
+            }
             return state(state);
         }).run(FIRST_SEED, SCHEDULES);
         System.out.println(SCHEDULES + " schedules over Kryo: " + stored.get(0) + " records, " + stored.get(1)
                 + " snapshots, " + forwards + " forwards paid");
         assertThat(stored.get(0)).isGreaterThan(SCHEDULES * 20);
         assertThat(stored.get(1)).isGreaterThan(SCHEDULES * 5);
+        assertThat(zeroFeeOnChain).as("snapshots of zero-fee channels that end on chain").hasPositiveValue();
         // Schedules in which nothing gets through test little.
         assertThat(forwards).isGreaterThan(SCHEDULES / 4);
     }

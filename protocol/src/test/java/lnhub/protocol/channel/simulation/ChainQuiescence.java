@@ -16,6 +16,8 @@ import lnhub.protocol.channel.enforcement.ChainClaims;
 import lnhub.protocol.channel.kit.Entity;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.Truc;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 
@@ -118,7 +120,9 @@ final class ChainQuiescence {
             Optional<ChainTransaction> spender = chain.spender(edge.funding(entry.getValue()));
             if (spender.isPresent()) {
                 long outputsSat = spender.get().outputs().stream().mapToLong(o -> o.amountSat()).sum();
-                slack += (edge.capacitySat() - outputsSat + 660 + 2_500) * 1000;
+                long anchorsSat = edge.format() != CommitmentFormat.ZERO_FEE ? 660 : spender.get().outputs().stream()
+                        .filter(o -> o.scriptPubkey().equals(Truc.ANCHOR_SCRIPT)).mapToLong(o -> o.amountSat()).sum();
+                slack += (edge.capacitySat() - outputsSat + anchorsSat + 2_500) * 1000;
             }
         }
         return slack;

@@ -15,6 +15,7 @@ import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.channel.kit.AnchorChild;
 import lnhub.protocol.channel.kit.Entity;
 import lnhub.protocol.channel.kit.Ledgerbook;
 import lnhub.protocol.channel.kit.Onions;
@@ -23,6 +24,7 @@ import lnhub.protocol.channel.kit.Rogue;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentHtlc;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -48,6 +50,8 @@ public class ChainSimulation extends Simulation {
     private record Cheat(Rogue rogue, Rogue.Kept which, boolean grabs) {
     }
 
+    /** Its upper byte (BOLT 3, "Commitment Transaction"). */
+    private static final int COMMITMENT_LOCK_TIME = 0x20;
     private static final int MOST_BLOCKS = 60;
     private static final int MOST_FINAL_BLOCKS = 500;
     private static final int DEEPEST_REORGANISATION = 5;
@@ -84,7 +88,7 @@ public class ChainSimulation extends Simulation {
         Adversary drawn = schedule.pick(List.of(Adversary.values()));
         this.adversary = wanted.orElse(drawn);
         this.villain = topology.edges().stream()
-                .filter(edge -> adversary == Adversary.RAISER && !edge.format().allowsCpfp())
+                .filter(edge -> adversary == Adversary.RAISER && edge.format().htlcPaysFee())
                 .max(Comparator.comparingLong(Topology.Edge::capacitySat)).map(edge -> nodes.get(edge.funder()))
                 .orElse(schedule.pick(nodes));
         Weather outside = schedule.pick(List.of(Weather.values()));
@@ -167,7 +171,8 @@ public class ChainSimulation extends Simulation {
                 reorganise(depth);
             }
         } else if (dice < 84) {
-            handle(node, schedule.pick(List.copyOf(node.entities.values())), new Command.ForceClose("mischief"));
+            handle(node, schedule.pick(List.copyOf(node.entities.values())),
+                    new Command.ForceClose(OnChain.BY_OPERATOR));
         } else if (dice < 92 && adversary == Adversary.CHEATER) {
             cheat();
         } else if (adversary == Adversary.RAISER) {
@@ -241,7 +246,7 @@ public class ChainSimulation extends Simulation {
         Rogue rogue = schedule.pick(List.copyOf(rogues.values()));
         Rogue.Kept which = schedule.pick(rogue.kept());
         schedule.trace(() -> villain + " publishes commitment " + which.number() + " of " + rogue);
-        chain.publish(villain.keys, List.of(which.transaction()));
+        chain.publish(villain.keys, AnchorChild.packageOf(which.transaction(), chain.ledger, chain.book));
         cheats.add(new Cheat(rogue, which, schedule.percent(60)));
     }
 
@@ -266,7 +271,7 @@ public class ChainSimulation extends Simulation {
 
     private void raise(Entity entity) {
         if (entity.state instanceof Normal open && entity.link.isUp() && !entity.isStale()
-                && open.funded().params().funder() && !open.funded().params().format().allowsCpfp()
+                && open.funded().params().funder() && open.funded().params().format().htlcPaysFee()
                 && open.funded().commitments().localMsat() > RICH_MSAT) {
             schedule.trace(() -> villain + " raises the fee rate of " + entity.ref());
             Update fee = new Update.Fee(villain.keys.policy.maxFeeratePerKw());
@@ -380,6 +385,15 @@ public class ChainSimulation extends Simulation {
     }
 
     // --- the end ---
+
+    /** The formats of the channels that a commitment in the chain has ended, one for each channel. */
+    List<CommitmentFormat> forceClosed() {
+        return topology.edges().stream().filter(edge -> {
+            SimNode funder = nodes.get(edge.funder());
+            return chain.spender(edge.funding(funder.entities.get(funder.keys.ref(edge.index()))))
+                    .filter(spender -> spender.lockTime() >>> 24 == COMMITMENT_LOCK_TIME).isPresent();
+        }).map(Topology.Edge::format).toList();
+    }
 
     @Override
     void conclude(Quiescence quiescence) {

@@ -2,7 +2,11 @@ package lnhub.protocol.channel.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import lnhub.protocol.channel.Closed;
+import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Test;
 
 /** Seeded schedules with a chain and an adversary. A seed that fails is replayed with {@code -Dsimulation.seed=S}. */
@@ -19,11 +23,21 @@ class ChainSimulationTest {
             return;
         }
         int schedules = Math.max(1, Integer.getInteger("simulation.schedules", DEFAULT_SCHEDULES) / TIMES_AS_LONG);
-        long closed = Seeds.run(0, schedules, number -> run(number, false).nodes.stream()
-                .flatMap(node -> node.entities.values().stream())
-                .filter(entity -> entity.state instanceof Closed).count()).stream().mapToLong(count -> count).sum();
-        System.out.println(schedules + " schedules on chain: " + closed + " channel ends closed");
+        List<Outcome> outcomes = Seeds.run(0, schedules, number -> Outcome.of(run(number, false)));
+        long closed = outcomes.stream().mapToLong(Outcome::closedEnds).sum();
+        Map<CommitmentFormat, Long> forced = outcomes.stream().flatMap(outcome -> outcome.forceClosed().stream())
+                .collect(Collectors.groupingBy(format -> format, Collectors.counting()));
+        System.out.println(schedules + " schedules on chain: " + closed + " channel ends closed, by force " + forced);
         assertThat(closed).isGreaterThan(schedules / 2);
+        assertThat(CommitmentFormat.ALL).allSatisfy(format -> assertThat(forced.getOrDefault(format, 0L))
+                .as("force closes of " + format).isGreaterThanOrEqualTo(schedules / 5));
+    }
+
+    private record Outcome(long closedEnds, List<CommitmentFormat> forceClosed) {
+        static Outcome of(ChainSimulation simulation) {
+            return new Outcome(simulation.nodes.stream().flatMap(node -> node.entities.values().stream())
+                    .filter(entity -> entity.state instanceof Closed).count(), simulation.forceClosed());
+        }
     }
 
     private static ChainSimulation run(long seed, boolean printing) {

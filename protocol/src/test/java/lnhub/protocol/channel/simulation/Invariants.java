@@ -141,6 +141,7 @@ public final class Invariants {
                 fulfilled.add(new HtlcKey(journal.ref, remove.id()));
             }
         }
+        SharedAnchorCheck.check(journal);
         if (++appends % transactionsEvery == 0) {
             TransactionCheck.current(((Live) journal.durable()).funded().commitments(),
                     journal.node.keys(journal.ref), preimages);

@@ -10,6 +10,7 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.kit.ChainEnd;
 import lnhub.protocol.channel.kit.ChainFault;
 import lnhub.protocol.channel.kit.ChainedPair;
@@ -30,6 +31,7 @@ import lnhub.protocol.wire.Message;
  * the mempool and blocks come and go. Who is told no has a no, and her money is in a channel or in her wallet at last.
  */
 final class OpeningSimulation {
+    private static final List<CommitmentFormat> FORMATS = List.of(CommitmentFormat.ANCHORS, CommitmentFormat.ZERO_FEE);
     private static final int MOST_ATTEMPTS = 3;
     private static final long COIN_SAT = SimOpening.CAPACITY_SAT + 100_000;
     private static final TestWallet FOR_FEES = new TestWallet(3, 200_000, false);
@@ -118,14 +120,14 @@ final class OpeningSimulation {
 
     private void open() {
         Pair pair = new Pair(alice, bob, openings.size());
-        SimOpening opening = new SimOpening(this, pair, schedule.pick(0, 300_000));
-        schedule.trace(() -> "the operator opens a channel, and pushes " + opening.pushSat + " sat");
+        SimOpening opening = new SimOpening(this, pair, schedule.pick(FORMATS), schedule.pick(0, 300_000));
+        schedule.trace(() -> "the operator opens " + opening.format + ", and pushes " + opening.pushSat + " sat");
         openings.add(opening);
         opening.alice.fault = fault;
         opening.ends().forEach(end -> end.earn(FOR_FEES.coins()));
         pair.connect();
         opening.alice.tell(new Command.Open(pair.alice.ref, bob.id, pair.alice.ref.value(), SimOpening.CAPACITY_SAT,
-                opening.pushSat * 1000, false, CommitmentFormat.ANCHORS, ChainedPair.closeScript(opening.alice)));
+                opening.pushSat * 1000, false, opening.format, ChainedPair.closeScript(opening.alice)));
     }
 
     /** As in a node the time is up whatever has become of the opening, and it is the channel that answers. */
@@ -145,7 +147,7 @@ final class OpeningSimulation {
                 forget();
             }
             schedule.trace(() -> end.end.node + " closes by force");
-            end.tell(new Command.ForceClose("the operator wants it"));
+            end.tell(new Command.ForceClose(OnChain.BY_OPERATOR));
         }
     }
 

@@ -33,12 +33,13 @@ class OpeningSimulationTest {
                 .collect(Collectors.groupingBy(end -> end, TreeMap::new, Collectors.counting()));
         System.out.println(schedules + " schedules of opening: " + ends);
         if (schedules >= DEFAULT_SCHEDULES / TIMES_AS_LONG) {
-            assertThat(ends).containsKeys("open", "closed on chain", "given up once signed", "given up before");
+            assertThat(ends).containsKeys("ANCHORS open", "ANCHORS closed on chain", "ZERO_FEE open",
+                    "ZERO_FEE closed on chain", "given up once signed", "given up before");
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"FORGETS_FUNDING, 3000022, nothing is pending for ever",
+    @CsvSource({"FORGETS_FUNDING, 3000031, nothing is pending for ever",
         "OPENS_ANYWAY, 3000000, who is told no has a no"})
     void aPlantedFaultIsNoticed(ChainFault fault, long knownSeed, String invariant) {
         Seeds.Failure noticed = Seeds.firstFailure(knownSeed, MOST_WITH_A_FAULT,
@@ -64,8 +65,9 @@ class OpeningSimulationTest {
 
     private static String end(SimOpening opening) {
         return switch (opening.alice.end.state()) {
-            case Live open -> "open";
-            case Closed closed -> opening.height().isPresent() ? "closed on chain" : "given up once signed";
+            case Live open -> opening.format + " open";
+            case Closed closed -> opening.height().isPresent() ? opening.format + " closed on chain"
+                    : "given up once signed";
             case Unfunded never -> "given up before";
         };
     }

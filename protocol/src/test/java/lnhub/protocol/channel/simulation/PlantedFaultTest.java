@@ -22,11 +22,12 @@ class PlantedFaultTest {
     private static long knownSeed(Fault fault) {
         return switch (fault) {
             case EFFECTS_FIRST, SKIPPED_RESEND -> 1_000_000;
-            case FORGOTTEN_OFFERS, EARLY_FAILURE, NO_FENCE, SWAPPED_RESEND, FORGOTTEN_PREIMAGE -> 1_000_004;
-            case UNRECORDED_CONNECTION -> 1_000_009;
+            case EARLY_FAILURE, NO_FENCE, SWAPPED_RESEND, FORGOTTEN_PREIMAGE -> 1_000_004;
+            case FORGOTTEN_OFFERS -> 1_000_005;
+            case UNRECORDED_CONNECTION -> 1_000_045;
             case UNRECORDED_REFUSAL -> 1_000_023;
-            case EARLY_ACKNOWLEDGEMENT -> 1_000_103;
-            case FORGOTTEN_HISTORY -> 1_000_204;
+            case EARLY_ACKNOWLEDGEMENT -> 1_000_235;
+            case FORGOTTEN_HISTORY -> 1_000_289;
             case DELETED_FENCE -> 1_000_397;
             case NONE, TRUSTED_DATABASE, BOLTS_ALONE -> throw new IllegalArgumentException("not planted here");
         };

@@ -21,11 +21,11 @@ class PlantedSimChainFaultTest {
             case ALL_OR_NOTHING, UNSEEN_PREIMAGE -> 2_000_173;
             case NEVER_AGAIN -> 2_000_175;
             case ANY_RATE -> 2_000_185;
-            case FORGOTTEN_UNDOING -> 2_000_194;
+            case FORGOTTEN_UNDOING -> 2_000_203;
             case NO_DEPTH -> 2_000_202;
             case NO_RECORDS -> 2_000_201;
-            case URGENT_BY_HEIGHT -> 2_000_251;
-            case HASTY -> 2_000_400;
+            case URGENT_BY_HEIGHT -> 2_000_268;
+            case HASTY -> 2_000_444;
             case NONE, FORGETS_LOSS -> throw new IllegalArgumentException("not planted here");
         };
     }

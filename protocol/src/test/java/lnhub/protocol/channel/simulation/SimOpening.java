@@ -16,6 +16,7 @@ import lnhub.protocol.channel.kit.Ledgerbook;
 import lnhub.protocol.channel.kit.Pair;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
@@ -28,6 +29,7 @@ final class SimOpening {
     final Pair pair;
     final ChainEnd alice;
     final ChainEnd bob;
+    final CommitmentFormat format;
     final long pushSat;
     /** Answers of Alice's wallet and bitcoind that are on their way. */
     final Deque<Runnable> answers = new ArrayDeque<>();
@@ -41,9 +43,10 @@ final class SimOpening {
     private final Set<ChainEnd> watching = new HashSet<>();
     private final Set<ChainEnd> toldDeep = new HashSet<>();
 
-    SimOpening(OpeningSimulation world, Pair pair, long pushSat) {
+    SimOpening(OpeningSimulation world, Pair pair, CommitmentFormat format, long pushSat) {
         this.world = world;
         this.pair = pair;
+        this.format = format;
         this.pushSat = pushSat;
         this.alice = new ChainEnd(pair.alice, world.ledger, world.book);
         this.bob = new ChainEnd(pair.bob, world.ledger, world.book);

@@ -3,6 +3,7 @@ package lnhub.protocol.channel.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,13 +25,22 @@ class SimulationTest {
         List<int[]> counts = Seeds.run(0, schedules, number -> {
             Simulation simulation = run(number, false);
             return new int[] {simulation.payments.size(),
-                simulation.nodes.stream().mapToInt(node -> node.history.size()).sum()};
+                simulation.nodes.stream().mapToInt(node -> node.history.size()).sum(),
+                simulation.nodes.stream().mapToInt(SimulationTest::forwardsFromZeroFee).sum()};
         });
         int payments = counts.stream().mapToInt(count -> count[0]).sum();
         int forwards = counts.stream().mapToInt(count -> count[1]).sum();
-        System.out.println(schedules + " schedules: " + payments + " payments, " + forwards + " forwards paid");
+        int zeroFee = counts.stream().mapToInt(count -> count[2]).sum();
+        System.out.println(schedules + " schedules: " + payments + " payments, " + forwards + " forwards paid, "
+                + zeroFee + " from zero-fee channels");
         // Schedules in which nothing gets through test little; a few of them may.
         assertThat(forwards).isGreaterThanOrEqualTo((schedules - FEW_SCHEDULES) / 3);
+        assertThat(zeroFee).isGreaterThanOrEqualTo((schedules - FEW_SCHEDULES) / 10);
+    }
+
+    private static int forwardsFromZeroFee(SimNode node) {
+        return (int) node.history.values().stream()
+                .filter(forward -> node.edges.get(forward.incoming()).format() == CommitmentFormat.ZERO_FEE).count();
     }
 
     private static Simulation run(long seed, boolean printing) {

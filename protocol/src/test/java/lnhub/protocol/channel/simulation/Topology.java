@@ -70,12 +70,17 @@ public record Topology(int nodes, List<Edge> edges) {
             for (int i = 0; i < channels; i++) {
                 boolean forth = schedule.percent(50);
                 long capacitySat = schedule.pick(CAPACITIES_SAT);
-                edges.add(new Edge(forth ? a : b, forth ? b : a, 2 * a + i,
-                        schedule.percent(70) ? CommitmentFormat.ANCHORS : CommitmentFormat.STATIC_REMOTE_KEY,
-                        capacitySat, schedule.percent(85) ? capacitySat * 500 : 0));
+                edges.add(new Edge(forth ? a : b, forth ? b : a, 2 * a + i, format(schedule), capacitySat,
+                        schedule.percent(85) ? capacitySat * 500 : 0));
             }
         }
         return new Topology(nodes, edges);
+    }
+
+    private static CommitmentFormat format(Schedule schedule) {
+        int dice = schedule.below(100);
+        return dice < 35 ? CommitmentFormat.ZERO_FEE
+                : dice < 70 ? CommitmentFormat.ANCHORS : CommitmentFormat.STATIC_REMOTE_KEY;
     }
 
     List<Edge> between(int a, int b) {
