@@ -33,6 +33,7 @@ public final class Ledgerbook {
     private final Set<OutPoint> fundings = new HashSet<>();
     private final Map<Bytes32, TestNode> makers = new HashMap<>();
     private final List<Mined> chain = new ArrayList<>();
+    private final List<Mined> undone = new ArrayList<>();
     /** Why transactions were refused, in order. */
     public final List<String> refusals = new ArrayList<>();
 
@@ -93,7 +94,12 @@ public final class Ledgerbook {
     }
 
     public void undone(int fromHeight) {
-        chain.removeIf(mined -> mined.height() >= fromHeight);
+        chain.removeIf(mined -> mined.height() >= fromHeight && undone.add(mined));
+    }
+
+    /** What reorganisations have taken out of the chain, whether or not it has come back. */
+    public List<Mined> undone() {
+        return undone;
     }
 
     public List<Mined> chain() {

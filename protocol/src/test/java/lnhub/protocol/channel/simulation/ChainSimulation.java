@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Effect;
@@ -370,6 +371,11 @@ public class ChainSimulation extends Simulation {
         }
         if (chainFault == SimChainFault.UNSEEN_PREIMAGE && entity.state instanceof OnChain
                 && effect instanceof Effect.SettleUpstream settle && settle.settlement().isFulfilled()) {
+            return;
+        }
+        // A hub's Sweeper forgets a list that is not repeated, such as that of a process which was taken for dead.
+        if (effect instanceof Effect.RequestSweeps && node.entities.get(entity.ref()) != entity
+                && entity.journal.durable() instanceof Closed) {
             return;
         }
         switch (effect) {
