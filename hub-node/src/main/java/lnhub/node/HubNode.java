@@ -180,8 +180,12 @@ public final class HubNode implements RunningNode {
         assembly = new NodeAssembly(Adapter.toTyped(system), settings, seed, signer, random, chain, view, wallet,
                 tables, acceptor -> own(new LightningTransport(signer, acceptor, TransportSettings.DEFAULT, random)
                         .through(config.peers().tor()).yielding(membership::mayBeReplaced)),
-                epoch::isLost, this::blind, membership::mayBeReplaced);
-        keepReserve(config.chain(), network.isMainnet(), settings.channels().maxAcceptedHtlcs());
+                epoch::isLost, this::blind, membership::mayBeReplaced,
+                (channels, more) -> NodeWallet.reserveSat(channels, more, config.chain(), network.isMainnet(),
+                        view.feerateWithin(FeePolicy.SECURITY_DELAY), settings.channels().maxAcceptedHtlcs()));
+        if (!settings.zeroFeeCommitments()) {
+            checkRelayForExistingChannels(chain);
+        }
         JournalTrial pool = own(new JournalTrial(system));
         leaveWhenUnfit(membership, () -> Duration.between(view.reliableAt(chain), Instant.now()), pool, epoch);
         membership.join(system);
@@ -255,9 +259,10 @@ public final class HubNode implements RunningNode {
         settled.after(SETTLING, () -> !lag.isBehind() && trial.isPassed() && pool.isPassed() && !rehearsal.isAlive());
     }
 
-    private void keepReserve(NodeConfig.Chain config, boolean mainnet, int slots) {
-        assembly.wallet().feeReserve(() -> NodeWallet.reserveSat(assembly.actors().directory(), config, mainnet,
-                assembly.view().feerateWithin(FeePolicy.SECURITY_DELAY), slots));
+    /** Before the process joins its cluster, so that no channel has woken up yet. */
+    private void checkRelayForExistingChannels(BitcoindChain chain) {
+        ZeroFeeRelayWarning warning = new ZeroFeeRelayWarning(chain::requireZeroFeeRelay, LOG::error);
+        assembly.actors().directory().stateChanges().listen(change -> warning.seen(change.after()));
     }
 
     /** The wallet is opened once the process has joined its cluster: there are actors by then. */

@@ -21,6 +21,7 @@ import lnhub.actors.node.NodeSettings;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
 import lnhub.actors.services.NodeFacts;
+import lnhub.actors.wallet.FeeReserveRule;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.signer.NodeSigner;
@@ -41,14 +42,15 @@ final class NodeAssembly {
     NodeAssembly(ActorSystem<?> system, NodeSettings settings, NodeSeed seed, NodeSigner nodeSigner,
             SecureRandom random, Chain chain, ChainView view, Wallet wallet, HikariDataSource tables,
             Function<Transport.Acceptor, Transport> transports, Predicate<ChannelRef> lost,
-            Consumer<Throwable> blind, BooleanSupplier mayBeReplaced) throws SQLException {
+            Consumer<Throwable> blind, BooleanSupplier mayBeReplaced, FeeReserveRule feeReserve) throws SQLException {
         this.system = system;
         this.settings = settings;
         this.view = view;
         this.wallet = wallet;
         this.transport = transports.apply(connection -> accept(connection));
-        this.actors = new NodeActors(system, settings, seed, nodeSigner,
-                new NodeActors.Outside(chain, view, wallet, transport, tables, random, lost, blind, mayBeReplaced));
+        this.actors = new NodeActors(system, settings, seed, nodeSigner, new NodeActors.Outside(chain, view, wallet,
+                transport, tables, random, lost, blind, mayBeReplaced, feeReserve));
+        wallet.feeReserve(() -> feeReserve.sat(actors.directory(), 0));
     }
 
     /** No connection comes before the transport listens or dials, which it does only once this is built. */

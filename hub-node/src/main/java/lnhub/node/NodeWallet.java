@@ -61,11 +61,11 @@ final class NodeWallet {
     }
 
     /** What channels were promised for the HTLCs that they have taken is not spent meanwhile, see WalletShare. */
-    static long reserveSat(NodeChannels channels, NodeConfig.Chain config, boolean mainnet, int feeratePerKw,
+    static long reserveSat(NodeChannels channels, int more, NodeConfig.Chain config, boolean mainnet, int feeratePerKw,
             int slots) {
         long weight = mainnet && config.feeReserve().perChannelSat() > 0 ? channels.promisedWeight() : 0;
         int mostSlots = Math.max(slots, channels.mostSlots());
-        return Math.max(config.feeReserve().sat(channels.withAnchors(), mostSlots),
+        return Math.max(config.feeReserve().sat(channels.withAnchors() + more, mostSlots),
                 weight == 0 ? 0 : (weight + ClaimWeight.ofSlots(mostSlots)) * feeratePerKw / 1000);
     }
 

@@ -31,7 +31,7 @@ class FeeReserveTest {
     }
 
     private long reserveSat(boolean mainnet, long perChannelSat, int feeratePerKw) {
-        return NodeWallet.reserveSat(channels, new NodeConfig.Chain(URI.create("http://localhost"), Optional.empty(),
+        return NodeWallet.reserveSat(channels, 0, new NodeConfig.Chain(URI.create("http://localhost"), Optional.empty(),
                 "", "", Optional.empty(), Optional.empty(), 253, 125_000, NodeConfig.WalletKind.SEED, "hub",
                 Duration.ofHours(1), new FeeReserve(OptionalLong.of(LEAST_SAT), perChannelSat,
                         OptionalLong.of(MOST_SAT))), mainnet, feeratePerKw, SLOTS);

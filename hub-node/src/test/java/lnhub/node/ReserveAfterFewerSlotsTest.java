@@ -41,8 +41,8 @@ class ReserveAfterFewerSlotsTest {
                 Optional.empty(), Optional.empty(), 253, 125_000, NodeConfig.WalletKind.SEED, "hub",
                 Duration.ofHours(1), new FeeReserve(OptionalLong.of(300_000), 50_000, OptionalLong.of(5_000_000)));
 
-        assertThat(NodeWallet.reserveSat(channels, config, true, 12_500, 30))
-                .isEqualTo(NodeWallet.reserveSat(channels, config, true, 12_500, 240));
+        assertThat(NodeWallet.reserveSat(channels, 0, config, true, 12_500, 30))
+                .isEqualTo(NodeWallet.reserveSat(channels, 0, config, true, 12_500, 240));
     }
 
     private static NodeChannel withSlots(int slots) {

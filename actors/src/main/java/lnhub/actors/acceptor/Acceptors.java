@@ -113,6 +113,6 @@ public final class Acceptors implements AcceptorApi {
                 open.dustLimitSat(), open.maxHtlcValueInFlightMsat(), open.channelReserveSat(), open.htlcMinimumMsat(),
                 open.feeratePerKw(), open.toSelfDelay(), open.maxAcceptedHtlcs(), open.channelFlags(),
                 type.supports(Features.ANCHORS), type.supports(Features.ZEROCONF),
-                type.supports(Features.SCID_ALIAS));
+                type.supports(Features.SCID_ALIAS), type.supports(Features.ZERO_FEE_COMMITMENTS));
     }
 }

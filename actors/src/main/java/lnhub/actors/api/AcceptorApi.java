@@ -27,12 +27,13 @@ public interface AcceptorApi {
      * What the peer has proposed, unchecked (BOLT 2, open_channel).
      *
      * @param id       the temporary one, which the answer repeats
-     * @param anchors  whether the channel is one of this node's kind; the others are refused whatever the answer is
+     * @param anchors  whether it has option_anchors
      * @param zeroConf whether it is to be used before its funding confirms: only if an answer or a setting allows it
+     * @param zeroFee  whether it has zero-fee commitments; with neither format it is refused whatever the answer is
      */
     record Request(PublicKey nodeId, Bytes32 chainHash, Bytes32 id, long fundingSat, long pushMsat, long dustLimitSat,
             long maxInFlightMsat, long reserveSat, long minHtlcMsat, int feeratePerKw, int csvDelay,
-            int maxAcceptedHtlcs, int flags, boolean anchors, boolean zeroConf, boolean scidAlias) {
+            int maxAcceptedHtlcs, int flags, boolean anchors, boolean zeroConf, boolean scidAlias, boolean zeroFee) {
     }
 
     /**

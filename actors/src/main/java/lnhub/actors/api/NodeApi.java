@@ -187,14 +187,20 @@ public interface NodeApi extends NodeParts {
             long satSent, long satReceived, Duration pingTime, int reconnects, Features features) {
     }
 
-    /** @param pushMsat given to the peer at the start. @param closeAddress empty: the wallet's */
+    /**
+     * @param pushMsat given to the peer at the start
+     * @param closeAddress empty: the wallet's
+     * @param format empty: zero-fee commitments where they are possible, else anchors
+     */
     record OpenChannel(PublicKey nodeId, long capacitySat, long pushMsat, boolean announce, OptionalInt feeratePerKw,
-            OptionalInt remoteCsvDelay, Optional<String> closeAddress, boolean scidAlias, boolean zeroConf) {
+            OptionalInt remoteCsvDelay, Optional<String> closeAddress, boolean scidAlias, boolean zeroConf,
+            Optional<CommitmentFormat> format) {
 
         /** With the basic channel_type. */
         public OpenChannel(PublicKey nodeId, long capacitySat, long pushMsat, boolean announce,
                 OptionalInt feeratePerKw, OptionalInt remoteCsvDelay, Optional<String> closeAddress) {
-            this(nodeId, capacitySat, pushMsat, announce, feeratePerKw, remoteCsvDelay, closeAddress, false, false);
+            this(nodeId, capacitySat, pushMsat, announce, feeratePerKw, remoteCsvDelay, closeAddress, false, false,
+                    Optional.empty());
         }
     }
 

@@ -35,7 +35,6 @@ import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
-import lnhub.protocol.wire.Features;
 
 /**
  * Opens several channels with one transaction. Only the last of them gets that, and only once all the others have
@@ -197,11 +196,9 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
             self.tell(new Told(found.part, outcome));
             return Behaviors.same();
         }));
-        boolean anchors = found.status.features().map(features -> features.supports(Features.ANCHORS)).orElse(false);
+        OpeningPlan plan = new OpeningPlan(part.request.capacitySat(), OptionalInt.empty(), Optional.empty());
         part.idle = false;
-        peer(found.part).tell(new PeerCommand.OpenUnfunded(new PeerCommand.Open(part.request.capacitySat(),
-                part.request.pushMsat(), part.request.announce(), anchors, part.request.closeAddress(), outcomes,
-                OptionalInt.empty(), part.request.scidAlias(), part.request.zeroConf())));
+        peer(found.part).tell(new PeerCommand.OpenUnfunded(plan.open(services, part.request, found.status, outcomes)));
     }
 
     private void told(int index, Part part, Outcome outcome) {

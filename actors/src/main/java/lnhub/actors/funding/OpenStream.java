@@ -31,10 +31,10 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
-import lnhub.protocol.wire.Features;
 
 /** Opens one channel and tells how that goes on. Once the peer has signed, the opening goes on without it. */
 final class OpenStream extends AbstractBehavior<OpenStream.Message> {
@@ -53,8 +53,7 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
     private record Status(PeerCommand.Status status) implements Message {
     }
 
-    /** @param anchors whether the peer offers them */
-    private record Planned(OpeningPlan plan, boolean anchors) implements Message {
+    private record Planned(OpeningPlan plan, PeerCommand.Status peer) implements Message {
     }
 
     private record NotPossible(Throwable reason) implements Message {
@@ -157,8 +156,11 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
         ChosenFeerate.check(request.feeratePerKw(), services.chain().view());
         Refusals.check(request.remoteCsvDelay().isEmpty(), "the delay asked of the peer cannot be chosen for one "
                 + "channel: the node asks for " + policy.toSelfDelay() + " blocks");
-        if ((request.scidAlias() || request.zeroConf())
-                && !AkkaKryoSerializer.registry(services.system()).clusterVersion().allows(2)) {
+        if (request.format().equals(Optional.of(CommitmentFormat.ZERO_FEE)) && !isUpgraded(services)) {
+            throw Refusals.precondition("zero-fee commitments wait for the end of the upgrade: see hub cluster"
+                    + " commit-version");
+        }
+        if ((request.scidAlias() || request.zeroConf()) && !isUpgraded(services)) {
             throw Refusals.precondition("scid_alias and zero_conf wait for the end of the upgrade: see hub cluster"
                     + " commit-version");
         }
@@ -167,6 +169,10 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
             Refusals.check(ShutdownScript.isAcceptable(script, true),
                     "a channel can be closed to a segwit address only (BOLT 2, shutdown)");
         });
+    }
+
+    private static boolean isUpgraded(ApiServices services) {
+        return AkkaKryoSerializer.registry(services.system()).clusterVersion().allows(2);
     }
 
     @Override
@@ -220,18 +226,15 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
             feed.failed(Refusals.precondition("peer " + request.nodeId() + " is not online"));
             return;
         }
-        boolean anchors = status.features().map(features -> features.supports(Features.ANCHORS)).orElse(false);
         getContext().pipeToSelf(OpeningPlan.of(services, request, wishes), (plan, failure) -> failure == null
-                ? new Planned(plan, anchors) : new NotPossible(StageFailure.cause(failure)));
+                ? new Planned(plan, status) : new NotPossible(StageFailure.cause(failure)));
     }
 
     private void open(Planned planned) {
         asked = true;
         OpeningPlan plan = planned.plan();
-        PeerCommand.Open open = new PeerCommand.Open(plan.capacitySat(), request.pushMsat(), request.announce(),
-                planned.anchors(), request.closeAddress(),
-                getContext().messageAdapter(Effect.Outcome.class, Told::new), plan.feeratePerKw(),
-                request.scidAlias(), request.zeroConf());
+        PeerCommand.Open open = plan.open(services, request, planned.peer(),
+                getContext().messageAdapter(Effect.Outcome.class, Told::new));
         services.channels().peers().apply(request.nodeId()).tell(
                 outside.isPresent() ? new PeerCommand.OpenUnfunded(open)
                         : plan.command(request.nodeId(), open, wishes.coins()));

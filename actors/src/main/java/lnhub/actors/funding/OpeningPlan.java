@@ -1,5 +1,6 @@
 package lnhub.actors.funding;
 
+import akka.actor.typed.ActorRef;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
@@ -17,10 +18,13 @@ import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.AwakeChannels;
 import lnhub.actors.services.ChosenFeerate;
 import lnhub.actors.services.Refusals;
+import lnhub.protocol.channel.Effect;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.CoinChoice;
+import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.Features;
 import lnhub.routing.forward.RelayPolicy;
 
 /**
@@ -73,6 +77,17 @@ record OpeningPlan(long capacitySat, OptionalInt feeratePerKw, Optional<ChannelR
         byte[] random = new byte[Bytes32.SIZE];
         RANDOM.nextBytes(random);
         return ChannelRef.with(nodeId.toArray(), Bytes32.wrap(random));
+    }
+
+    /** The peer's entity chooses between the formats that this allows: it knows what the connection has negotiated. */
+    PeerCommand.Open open(ApiServices services, OpenChannel request, PeerCommand.Status peer,
+            ActorRef<Effect.Outcome> replyTo) {
+        boolean anchors = request.format().map(CommitmentFormat.ANCHORS::equals).orElse(true)
+                && peer.features().orElse(Features.EMPTY).supports(Features.ANCHORS);
+        boolean zeroFee = request.format().map(CommitmentFormat.ZERO_FEE::equals)
+                .orElseGet(() -> services.facts().features().supports(Features.ZERO_FEE_COMMITMENTS));
+        return new PeerCommand.Open(capacitySat, request.pushMsat(), request.announce(), anchors,
+                request.closeAddress(), replyTo, feeratePerKw, request.scidAlias(), request.zeroConf(), zeroFee);
     }
 
     /** What the peer's entity is told. */

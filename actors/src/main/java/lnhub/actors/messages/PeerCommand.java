@@ -72,15 +72,17 @@ public sealed interface PeerCommand {
     /**
      * The operator wants a channel. Outcomes go to {@code replyTo} as they come.
      *
+     * @param anchors whether it may have option_anchors
      * @param feeratePerKw of the funding transaction; empty: as the chain estimates
      * @param aliasOnly as in {@link Command.Open}, and so is {@code zeroConf}
+     * @param zeroFee whether it may have zero-fee commitments, which are then preferred
      */
     record Open(long fundingSat, long pushMsat, boolean announce, boolean anchors, Optional<String> closeAddress,
-            ActorRef<Effect.Outcome> replyTo, OptionalInt feeratePerKw, boolean aliasOnly, boolean zeroConf)
-            implements PeerCommand {
+            ActorRef<Effect.Outcome> replyTo, OptionalInt feeratePerKw, boolean aliasOnly, boolean zeroConf,
+            boolean zeroFee) implements PeerCommand {
         public Open(long fundingSat, long pushMsat, boolean announce, boolean anchors, Optional<String> closeAddress,
                 ActorRef<Effect.Outcome> replyTo, OptionalInt feeratePerKw) {
-            this(fundingSat, pushMsat, announce, anchors, closeAddress, replyTo, feeratePerKw, false, false);
+            this(fundingSat, pushMsat, announce, anchors, closeAddress, replyTo, feeratePerKw, false, false, false);
         }
 
         public Open(long fundingSat, long pushMsat, boolean announce, boolean anchors, Optional<String> closeAddress,
@@ -101,9 +103,14 @@ public sealed interface PeerCommand {
     record OpenUnfunded(Open open) implements PeerCommand {
     }
 
-    /** A script for a new channel of ours, or why there is none. @param unfunded as {@link OpenUnfunded} */
-    record OpenWithScript(OpenFrom wanted, boolean unfunded, Optional<Bytes> script, String failure)
-            implements PeerCommand {
+    /**
+     * A script for a new channel of ours, or why there is none.
+     *
+     * @param unfunded as {@link OpenUnfunded}
+     * @param notZeroFee why it cannot have zero-fee commitments; empty: it gets them
+     */
+    record OpenWithScript(OpenFrom wanted, boolean unfunded, Optional<Bytes> script, String failure,
+            Optional<String> notZeroFee) implements PeerCommand {
         /** What the channel is told. */
         public Command order(Command.Open open) {
             if (unfunded) {

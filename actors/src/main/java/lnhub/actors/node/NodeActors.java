@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -105,6 +106,7 @@ import lnhub.actors.peer.PeerEntity;
 import lnhub.actors.peer.PeerMessages;
 import lnhub.actors.peer.PeerServices;
 import lnhub.actors.peer.Transport;
+import lnhub.actors.peer.ZeroFeeOpenings;
 import lnhub.actors.peer.discovery.PeerAddress;
 import lnhub.actors.peer.discovery.PeerBootstrap;
 import lnhub.actors.peer.discovery.PermanentPeers;
@@ -114,6 +116,7 @@ import lnhub.actors.services.NodeFacts;
 import lnhub.actors.wakeup.Awakening;
 import lnhub.actors.wakeup.MissingChannels;
 import lnhub.actors.wakeup.WakeUpCalls;
+import lnhub.actors.wallet.FeeReserveRule;
 import lnhub.actors.wallet.WalletShare;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.kryo.KryoCodec;
@@ -185,6 +188,7 @@ public final class NodeActors {
     private final OfferInvoices offerInvoices;
     private final PathEntrances entrances;
     private final Offers offers;
+    private final ZeroFeeOpenings zeroFee;
     private final AtomicLong connections = new AtomicLong();
     private final Connections peerConnections = new Connections(peer -> !directory().with(peer).isEmpty());
 
@@ -197,7 +201,8 @@ public final class NodeActors {
      * @param mayBeReplaced see GossipServices
      */
     public record Outside(Chain chain, ChainView view, Wallet wallet, Transport transport, DataSource database,
-            SecureRandom random, Predicate<ChannelRef> lost, Consumer<Throwable> blind, BooleanSupplier mayBeReplaced) {
+            SecureRandom random, Predicate<ChannelRef> lost, Consumer<Throwable> blind, BooleanSupplier mayBeReplaced,
+            FeeReserveRule feeReserve) {
     }
 
     /**
@@ -255,6 +260,9 @@ public final class NodeActors {
                         () -> !portrait.now().addresses().isEmpty(), outside.view()::height),
                 settings.clock(), system.executionContext())
                 .listening(Feed.shared(system, "replies-of-issuers", IssuerReply.class, codec));
+        WalletShare share = new WalletShare(directory, settings.channels().claimReserveSat(),
+                settings.network() == InvoiceNetwork.REGTEST).among(open.size());
+        this.zeroFee = zeroFeeOpenings(share, open.size());
         startPeers();
         this.wakeUpCalls = new WakeUpCalls(system, outside.database(), outside.chain(), outside.view(), tables,
                 localEntities.waking(), localEntities.fallenAsleep(), directory, open);
@@ -262,7 +270,7 @@ public final class NodeActors {
         // It wakes channels, which must be known to sharding by then.
         startDirectoryLog(missing);
         InterruptedOpenings.release(system, tables, members, outside.wallet(), OPEN_WITHIN);
-        shareWallet(open.size());
+        shareWallet(share);
     }
 
     private NodeLedger ledger(KryoCodec codec) {
@@ -284,9 +292,15 @@ public final class NodeActors {
                 Props.empty());
     }
 
-    private void shareWallet(int open) {
-        WalletShare share = new WalletShare(directory, settings.channels().claimReserveSat(),
-                settings.network() == InvoiceNetwork.REGTEST).among(open);
+    /** @param open channels in the database at the start: the reserve is for those that are not awake yet, too */
+    private ZeroFeeOpenings zeroFeeOpenings(WalletShare share, int open) {
+        IntSupplier asleep = () -> awakening.areCounted() ? 0 : Math.max(0, open - directory.withAnchors());
+        return new ZeroFeeOpenings(() -> features().supports(Features.ZERO_FEE_COMMITMENTS),
+                () -> outside.feeReserve().sat(directory, asleep.getAsInt() + 1), share::confirmedSat,
+                outside.wallet()::balance);
+    }
+
+    private void shareWallet(WalletShare share) {
         Runnable look = share.follow(outside.view(), outside.wallet(), awakening::areCounted);
         system.scheduler().scheduleWithFixedDelay(Duration.ZERO, COUNT_AGAIN, look, system.executionContext());
     }
@@ -298,7 +312,8 @@ public final class NodeActors {
 
     /** What this node offers in init and node_announcement; it grows when a cluster version is committed. */
     public Features features() {
-        return InitMessages.offered(AkkaKryoSerializer.registry(system).clusterVersion());
+        return InitMessages.offered(AkkaKryoSerializer.registry(system).clusterVersion(),
+                settings.zeroFeeCommitments());
     }
 
     private GossipServices gossipServices(KryoCodec codec) throws SQLException {
@@ -343,7 +358,7 @@ public final class NodeActors {
                 new Openings(this::judge, outside.wallet()::closingScript, directory,
                         node -> graph.graph().hasCheckedChannel(node), settings.clock(),
                         Runtime.getRuntime().maxMemory()).beside(tables.unconfirmed()),
-                MAX_OPENING_PER_PEER, MAX_CHANNELS_PER_PEER, settings.clock(), Awakening.WITHIN,
+                zeroFee, MAX_OPENING_PER_PEER, MAX_CHANNELS_PER_PEER, settings.clock(), Awakening.WITHIN,
                 awakening::ofPeer, feeds.peers()::tell, directory::needsPeer, permanentPeers::addresses);
         sharding.init(PlacedById.place(system, Entity.of(Entities.PEER, entity ->
                 PeerEntity.create(PublicKey.fromHex(entity.getEntityId()), services, entities,
@@ -351,6 +366,10 @@ public final class NodeActors {
     }
 
     private CompletionStage<Verdict> judge(PublicKey peer, OpenChannel open) {
+        Optional<String> refusal = zeroFee.refusal(open);
+        if (refusal.isPresent()) {
+            return CompletableFuture.completedStage(new Verdict.Refused(refusal.get()));
+        }
         return acceptors.judge(peer, open).thenApply(verdict -> settings.zeroConfPeers().contains(peer)
                 ? Verdict.both(verdict, new Verdict.Accepted(FundeeTerms.TRUSTED, Optional.empty())) : verdict);
     }
@@ -473,6 +492,10 @@ public final class NodeActors {
 
     public Payments payments() {
         return payments;
+    }
+
+    public ZeroFeeOpenings zeroFee() {
+        return zeroFee;
     }
 
     public NodeChannels directory() {

@@ -16,7 +16,7 @@ public final class InitMessages {
             Features.GOSSIP_QUERIES, Features.VAR_ONION_OPTIN, Features.STATIC_REMOTEKEY, Features.PAYMENT_SECRET,
             Features.BASIC_MPP, Features.LARGE_CHANNELS, Features.ANCHORS, Features.SHUTDOWN_ANYSEGWIT,
             Features.CHANNEL_TYPE, Features.PAYMENT_METADATA, Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA,
-            Features.ONION_MESSAGES, Features.SCID_ALIAS, Features.ZEROCONF);
+            Features.ONION_MESSAGES, Features.SCID_ALIAS, Features.ZEROCONF, Features.ZERO_FEE_COMMITMENTS);
 
     /** What this node always offers: compulsory where a peer without it could not have a channel with us. */
     public static final Features OURS = Features.of(Features.DATA_LOSS_PROTECT, Features.UPFRONT_SHUTDOWN_SCRIPT + 1,
@@ -36,8 +36,9 @@ public final class InitMessages {
     }
 
     /** What this node offers now. A connection keeps what its init said, whatever is committed while it lasts. */
-    public static Features offered(ClusterVersion version) {
-        return version.allows(2) ? OURS.or(SINCE_VERSION_2) : OURS;
+    public static Features offered(ClusterVersion version, boolean zeroFeeCommitments) {
+        Features chosen = zeroFeeCommitments ? Features.of(Features.ZERO_FEE_COMMITMENTS + 1) : Features.EMPTY;
+        return version.allows(2) ? OURS.or(SINCE_VERSION_2).or(chosen) : OURS;
     }
 
     /** Why we cannot be this peer's peer, if so. */
@@ -66,7 +67,8 @@ public final class InitMessages {
                 both(theirs, ours, Features.UPFRONT_SHUTDOWN_SCRIPT), both(theirs, ours, Features.LARGE_CHANNELS),
                 both(theirs, ours, Features.ANCHORS),
                 Features.of(IntStream.of(Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA, Features.SCID_ALIAS,
-                        Features.ZEROCONF).filter(feature -> both(theirs, ours, feature)).toArray()));
+                        Features.ZEROCONF, Features.ZERO_FEE_COMMITMENTS)
+                        .filter(feature -> both(theirs, ours, feature)).toArray()));
     }
 
     private static boolean both(Features a, Features b, int feature) {

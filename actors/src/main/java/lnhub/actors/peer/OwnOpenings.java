@@ -10,7 +10,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import lnhub.actors.StageFailure;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.transactions.CoinChoice;
@@ -27,11 +30,13 @@ final class OwnOpenings {
     /** The peer may still be storing the channel that it has just signed. */
     static final Duration PAUSE = Duration.ofSeconds(2);
     static final String NOT_CONNECTED = "the peer is not connected";
+    static final String NO_ANCHORS = "the peer does not offer option_anchors, without which fees can eat HTLCs";
 
     private final PeerServices services;
     private final ActorContext<PeerCommand> context;
     private final TimerScheduler<PeerCommand> timers;
     private final Supplier<ChannelRef> newRef;
+    private final Supplier<Optional<PeerCommand.Connected>> connection;
     private final Deque<PeerCommand.OpenFrom> waiting = new ArrayDeque<>();
     /** Whether one is being prepared or agreed upon, or was a moment ago. */
     private boolean busy;
@@ -42,26 +47,27 @@ final class OwnOpenings {
 
     /** @param newRef for channels that nobody has named */
     OwnOpenings(PeerServices services, ActorContext<PeerCommand> context, TimerScheduler<PeerCommand> timers,
-            Supplier<ChannelRef> newRef) {
+            Supplier<ChannelRef> newRef, Supplier<Optional<PeerCommand.Connected>> connection) {
         this.services = services;
         this.context = context;
         this.timers = timers;
         this.newRef = newRef;
+        this.connection = connection;
     }
 
-    void open(PeerCommand.Open open, boolean connected) {
-        open(new PeerCommand.OpenFrom(newRef.get(), open, CoinChoice.ANY), connected);
+    void open(PeerCommand.Open open) {
+        open(new PeerCommand.OpenFrom(newRef.get(), open, CoinChoice.ANY));
     }
 
-    void open(PeerCommand.OpenAs named, boolean connected) {
-        open(new PeerCommand.OpenFrom(named.ref(), named.open(), CoinChoice.ANY), connected);
+    void open(PeerCommand.OpenAs named) {
+        open(new PeerCommand.OpenFrom(named.ref(), named.open(), CoinChoice.ANY));
     }
 
-    void open(PeerCommand.OpenFrom wanted, boolean connected) {
-        if (!connected) {
+    void open(PeerCommand.OpenFrom wanted) {
+        if (connection.get().isEmpty()) {
             refuse(wanted, NOT_CONNECTED);
-        } else if (!wanted.open().anchors()) {
-            refuse(wanted, "the peer does not offer option_anchors, without which fees can eat HTLCs");
+        } else if (!wanted.open().anchors() && !wanted.open().zeroFee()) {
+            refuse(wanted, NO_ANCHORS);
         } else if (!busy) {
             prepare(wanted, false);
         } else if (waiting.size() < MAX_WAITING) {
@@ -72,10 +78,10 @@ final class OwnOpenings {
     }
 
     /** It does not wait for others, since others may wait for it, see {@link PeerCommand.OpenUnfunded}. */
-    void openUnfunded(PeerCommand.Open open, boolean connected) {
+    void openUnfunded(PeerCommand.Open open) {
         PeerCommand.OpenFrom wanted = new PeerCommand.OpenFrom(newRef.get(), open, CoinChoice.ANY);
-        if (!connected || !open.anchors()) {
-            open(wanted, connected);
+        if (connection.get().isEmpty() || !open.anchors() && !open.zeroFee()) {
+            open(wanted);
         } else if (busy && (!unfunded || underWay() == 0)) {
             refuse(wanted, "another channel with this peer is being opened: one at a time");
         } else if (underWay() >= MAX_TOGETHER) {
@@ -94,9 +100,19 @@ final class OwnOpenings {
         busy = true;
         this.unfunded = unfunded;
         prepared.put(wanted.ref(), wanted);
-        context.pipeToSelf(services.wallet().closingScript(), (script, failure) ->
-                new PeerCommand.OpenWithScript(wanted, unfunded, Optional.ofNullable(script),
-                        failure == null ? "" : String.valueOf(failure.getMessage())));
+        CompletionStage<Optional<String>> notZeroFee = notZeroFee(wanted.open(), unfunded);
+        context.pipeToSelf(services.wallet().closingScript().thenCombine(notZeroFee, (script, obstacle) ->
+                        new PeerCommand.OpenWithScript(wanted, unfunded, Optional.of(script), "", obstacle)),
+                (ready, failure) -> failure == null ? ready : new PeerCommand.OpenWithScript(wanted, unfunded,
+                        Optional.empty(), String.valueOf(StageFailure.cause(failure).getMessage()), Optional.empty()));
+    }
+
+    private CompletionStage<Optional<String>> notZeroFee(PeerCommand.Open open, boolean unfunded) {
+        if (!open.zeroFee()) {
+            return CompletableFuture.completedStage(Optional.of("they were not asked for"));
+        }
+        return connection.get().map(over -> services.zeroFee().obstacle(over, unfunded ? 0 : open.fundingSat()))
+                .orElseGet(() -> CompletableFuture.completedStage(Optional.of(NOT_CONNECTED)));
     }
 
     void begun(ChannelRef ref) {

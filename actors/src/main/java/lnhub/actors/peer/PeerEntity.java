@@ -90,7 +90,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         this.backlog = backlog;
         this.dialler = new Dialler(nodeId, services, context, timers);
         this.rollCall = new RollCall(entities, context.getSelf(), services.clock());
-        this.ownOpenings = new OwnOpenings(services, context, timers, this::newRef);
+        this.ownOpenings = new OwnOpenings(services, context, timers, this::newRef, () -> current);
         this.unrecorded = new BegunChannels(services.openings(), entities, context.getSelf(), timers);
         this.missed = new MissedChannels(nodeId, services, timers, unrecorded,
                 () -> passivate.accept(context.getSelf()));
@@ -142,10 +142,10 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             case PeerCommand.Connect connect -> dialler.connect(connect, current.isPresent());
             case PeerCommand.Disconnect end -> disconnect(state, end);
             case PeerCommand.Dialled dialled -> dialler.dialled(dialled, current.isPresent());
-            case PeerCommand.Open open -> ownOpenings.open(open, current.isPresent());
-            case PeerCommand.OpenAs open -> ownOpenings.open(open, current.isPresent());
-            case PeerCommand.OpenFrom open -> ownOpenings.open(open, current.isPresent());
-            case PeerCommand.OpenUnfunded later -> ownOpenings.openUnfunded(later.open(), current.isPresent());
+            case PeerCommand.Open open -> ownOpenings.open(open);
+            case PeerCommand.OpenAs open -> ownOpenings.open(open);
+            case PeerCommand.OpenFrom open -> ownOpenings.open(open);
+            case PeerCommand.OpenUnfunded later -> ownOpenings.openUnfunded(later.open());
             case PeerCommand.OpenWithScript open -> open(open);
             case PeerCommand.OpenNext next -> ownOpenings.next();
             case PeerCommand.LookAfter channel -> unrecorded.look(channel);
@@ -285,14 +285,20 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
                     : "the wallet gives no address: " + prepared.failure());
             return;
         }
+        if (prepared.notZeroFee().isPresent() && !open.anchors()) {
+            String also = current.get().channelFeatures().anchors() ? "" : "; " + OwnOpenings.NO_ANCHORS;
+            ownOpenings.failed(prepared.wanted(), "no zero-fee commitments: " + prepared.notZeroFee().get() + also);
+            return;
+        }
+        CommitmentFormat format = prepared.notZeroFee().isEmpty() ? CommitmentFormat.ZERO_FEE
+                : CommitmentFormat.ANCHORS;
         Bytes script = open.closeAddress().map(services.wallet()::scriptOf).orElse(prepared.script().get());
         ChannelRef ref = prepared.wanted().ref();
         Bytes32 temporaryId = services.random().get();
         ownOpenings.begun(ref);
         start(temporaryId, ref, Optional.of(open.replyTo()), open.closeAddress().isPresent());
         Command.Open order = new Command.Open(ref, nodeId, temporaryId, open.fundingSat(), open.pushMsat(),
-                open.announce(), CommitmentFormat.ANCHORS, script, open.feeratePerKw(), open.aliasOnly(),
-                open.zeroConf());
+                open.announce(), format, script, open.feeratePerKw(), open.aliasOnly(), open.zeroConf());
         channel(ref, new ChannelCommand.Ask(prepared.order(order), open.replyTo()));
     }
 

@@ -20,6 +20,7 @@ import lnhub.protocol.units.ChannelRef;
  * @param announced where a peer says that it can be reached (BOLT 7, node_announcement); empty while we do not know
  * @param random 32 fresh random bytes at a time: channel refs and temporary channel ids
  * @param openings what all peers together may take that open channels
+ * @param zeroFee whether a channel of ours may have zero-fee commitments
  * @param maxOpening channels a peer may be opening at once, with those that wait for their funding
  * @param awakeWithin how long a peer's channels may take to wake up where it does. The process before may have died
  *     after a channel's first event and before the peer's: until then a peer that asks for such a channel is not told
@@ -31,7 +32,7 @@ import lnhub.protocol.units.ChannelRef;
  */
 public record PeerServices(Transport transport, Wallet wallet,
         Function<PublicKey, List<PeerCommand.Address>> announced, Supplier<Bytes32> random, Openings openings,
-        int maxOpening, int maxChannels, InstantSource clock, Duration awakeWithin,
+        ZeroFeeOpenings zeroFee, int maxOpening, int maxChannels, InstantSource clock, Duration awakeWithin,
         Function<PublicKey, BooleanSupplier> allAwake, Consumer<PeerPresence> presence,
         Predicate<ChannelRef> needsPeer, Function<PublicKey, List<PeerCommand.Address>> permanent) {
 }

@@ -46,6 +46,7 @@ public final class WalletShare {
     private volatile long walletSat = UNKNOWN;
     /** What it had when it answered last, whether or not all channels were counted. */
     private volatile long heardSat = UNKNOWN;
+    private volatile long confirmedSat;
     private volatile int sharing = 1;
     private volatile int expected;
     private volatile int here = 1;
@@ -101,9 +102,13 @@ public final class WalletShare {
     }
 
     private CompletionStage<?> ask(Wallet wallet, ChainView view, int height, BooleanSupplier counted) {
-        return wallet.balance().thenCompose(all -> wallet.utxos().thenCompose(coins -> staying(wallet,
-                useful(all, coins, view.feerateWithin(SOON)), coins))).whenComplete((has, failure) -> {
+        return wallet.balance().thenCompose(all -> {
+            confirmedSat = all.confirmedSat();
+            return wallet.utxos().thenCompose(coins ->
+                    staying(wallet, useful(all, coins, view.feerateWithin(SOON)), coins));
+        }).whenComplete((has, failure) -> {
             if (failure != null) {
+                confirmedSat = 0;
                 silent(height, StageFailure.cause(failure));
             } else if (counted.getAsBoolean()) {
                 has(height, has);
@@ -111,6 +116,11 @@ public final class WalletShare {
                 uncounted(has);
             }
         });
+    }
+
+    /** The wallet's confirmed balance at the last poll; 0 if that has failed. */
+    public long confirmedSat() {
+        return confirmedSat;
     }
 
     /** What is in no block counts no more than before: anybody can send it, and take it back. */

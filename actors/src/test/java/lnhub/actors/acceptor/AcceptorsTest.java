@@ -95,10 +95,13 @@ class AcceptorsTest {
     }
 
     private static OpenChannel open(Bytes32 id) {
+        return open(id, Features.of(Features.STATIC_REMOTEKEY, Features.ANCHORS));
+    }
+
+    private static OpenChannel open(Bytes32 id, Features type) {
         PublicKey key = TestStates.PEER;
         return new OpenChannel(Bytes32.ZEROES, id, 100_000, 0, 354, 100_000_000, 1_000, 1, 1_000, 144, 30, key, key,
-                key, key, key, key, 1, ChannelTlvs.opening(Optional.empty(),
-                        Features.of(Features.STATIC_REMOTEKEY, Features.ANCHORS)));
+                key, key, key, key, 1, ChannelTlvs.opening(Optional.empty(), type));
     }
 
     private Bytes32 nextId() {
@@ -129,6 +132,15 @@ class AcceptorsTest {
         CompletableFuture<Verdict> verdict = judge(id);
         program.answer(id, accept, error, terms);
         return get(verdict);
+    }
+
+    @Test
+    void aProgramIsToldOfZeroFeeCommitments() {
+        Program program = connected();
+        Bytes32 id = nextId();
+        ofPeers.judge(TestStates.PEER, open(id, Features.of(Features.ZERO_FEE_COMMITMENTS)));
+        probe.awaitAssert(SOON, () -> assertThat(program.asked).filteredOn(request -> request.zeroFee())
+                .singleElement().matches(request -> request.id().equals(id) && !request.anchors()));
     }
 
     @Test

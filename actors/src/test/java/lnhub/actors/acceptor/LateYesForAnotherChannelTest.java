@@ -45,7 +45,7 @@ class LateYesForAnotherChannelTest {
 
     private static Request request(PublicKey peer, long fundingSat) {
         return new Request(peer, Bytes32.ZEROES, ID, fundingSat, 0, 354, 100_000_000, 1_000, 1, 1_000, 144, 30, 1,
-                true, false, false);
+                true, false, false, false);
     }
 
     private static AcceptorMessage answered(boolean accept) {

@@ -247,7 +247,7 @@ class FailedMoveTest extends ProcessesFixture {
         NodeActors actors = new NodeActors(system, settings(), NodeSeed.of(TestStates.bytes32(2).toBytes()),
                 TestStates.NODE_SIGNER,
                 new NodeActors.Outside(silent, view, new FakeWallet(), null, database, new SecureRandom(),
-                        ref -> false, blind -> { }, () -> false));
+                        ref -> false, blind -> { }, () -> false, (_, _) -> 0));
         join(system, address(eldest)).join();
         return actors;
     }

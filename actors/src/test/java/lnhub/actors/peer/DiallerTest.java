@@ -123,8 +123,8 @@ class DiallerTest {
         PeerState state = new PeerState(Optional.of(HERE), Map.of(new ChannelRef(ANY), ANY));
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             Dialler dialler = new Dialler(PEER, new PeerServices(network, null, node -> announced, () -> ANY, null,
-                    8, 8, () -> now, Duration.ZERO, _ -> () -> true, presence -> { }, _ -> hasHtlcs.getAsBoolean(),
-                    _ -> List.of()), context, timers);
+                    null, 8, 8, () -> now, Duration.ZERO, _ -> () -> true, presence -> { },
+                    _ -> hasHtlcs.getAsBoolean(), _ -> List.of()), context, timers);
             dialler.lost();
             return Behaviors.receiveMessage(message -> {
                 switch (message) {

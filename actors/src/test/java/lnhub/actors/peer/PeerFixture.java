@@ -77,6 +77,7 @@ abstract class PeerFixture {
     volatile Supplier<CompletionStage<Bytes>> script = wallet::closingScript;
     private final Openings openings = new Openings((opener, message) -> verdict, () -> script.get(), channels,
             node -> false, clock, Long.MAX_VALUE);
+    ZeroFeeOpenings zeroFee = new ZeroFeeOpenings(() -> false, () -> 0, () -> 0, wallet::balance);
     ActorRef<PeerCommand> peer;
 
     /** For a journal that is not in memory. */
@@ -139,7 +140,7 @@ abstract class PeerFixture {
             }
         };
         return kit.spawn(PeerEntity.create(nodeId, new PeerServices(nowhere, wallet, node -> announced, this::random,
-                openings, 8, 100, clock, awakeWithin, _ -> () -> allAwake, presence::add, channels::needsPeer,
+                openings, zeroFee, 8, 100, clock, awakeWithin, _ -> () -> allAwake, presence::add, channels::needsPeer,
                 _ -> permanent),
                 new Entities(ClusterSharding.get(system)), passivated.ref()::tell));
     }

@@ -120,7 +120,7 @@ class ChannelsInAnOutageTest {
         return new NodeActors(kit.system(), SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()),
                 TestStates.NODE_SIGNER,
                 new NodeActors.Outside(silent, view, new FakeWallet(), null, tables, new SecureRandom(), ref -> false,
-                        blind -> { }, () -> false));
+                        blind -> { }, () -> false, (_, _) -> 0));
     }
 
     private static void journal(ActorTestKit kit) {

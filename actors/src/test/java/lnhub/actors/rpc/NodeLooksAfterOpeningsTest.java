@@ -99,7 +99,7 @@ class NodeLooksAfterOpeningsTest {
             new NodeActors(kit.system(), SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()), TestStates.NODE_SIGNER,
                     new NodeActors.Outside(
                     silentChain(), view, planted.apply(wallet), null, database, new SecureRandom(), ref -> false,
-                    blind -> { }, () -> false));
+                    blind -> { }, () -> false, (_, _) -> 0));
             kit.createTestProbe().awaitAssert(() -> {
                 ManualTime.get(kit.system()).timePasses(MINUTE.multipliedBy(5));
                 return assertThat(wallet.held.isEmpty() || unheard.isDone()).as("it has looked").isTrue();

@@ -77,7 +77,7 @@ class StartWithAClockThatIsAheadTest {
             new NodeActors(kit.system(), settings, NodeSeed.of(TestStates.bytes32(2).toBytes()), TestStates.NODE_SIGNER,
                     new NodeActors.Outside(
                     silent, view, new FakeWallet(), null, database, new SecureRandom(), ref -> false, blind -> { },
-                    () -> false));
+                    () -> false, (_, _) -> 0));
 
             now = now.minus(Duration.ofHours(hoursAhead)).plus(MINUTE);
 

@@ -54,8 +54,8 @@ public final class ZeroFeeRelayCheck {
     }
 
     private static ChainException refused(String finding, String remedy) {
-        return new ChainException(ChainException.Kind.REFUSED, SETTING + " is on, but bitcoind " + finding
-                + " and would not relay such commitments: " + remedy + ". If the node has no zero-fee channel, you can"
-                + " set " + SETTING + " = false instead");
+        return new ChainException(ChainException.Kind.REFUSED, "bitcoind " + finding
+                + " and would not relay zero-fee commitments: " + remedy + ". Only a node without such channels can"
+                + " do with " + SETTING + " = false instead");
     }
 }

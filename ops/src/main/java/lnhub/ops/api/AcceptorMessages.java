@@ -23,8 +23,15 @@ final class AcceptorMessages {
                 .setMinHtlc(request.minHtlcMsat()).setFeePerKw(Integer.toUnsignedLong(request.feeratePerKw()))
                 .setCsvDelay(request.csvDelay()).setMaxAcceptedHtlcs(request.maxAcceptedHtlcs())
                 .setChannelFlags(request.flags())
-                .setCommitmentType(request.anchors() ? CommitmentType.ANCHORS : CommitmentType.UNKNOWN_COMMITMENT_TYPE)
+                .setCommitmentType(commitmentType(request))
                 .setWantsZeroConf(request.zeroConf()).setWantsScidAlias(request.scidAlias()).build();
+    }
+
+    private static CommitmentType commitmentType(Request request) {
+        if (request.zeroFee()) {
+            return CommitmentType.ZERO_FEE_COMMITMENTS;
+        }
+        return request.anchors() ? CommitmentType.ANCHORS : CommitmentType.UNKNOWN_COMMITMENT_TYPE;
     }
 
     /** Empty when it names no channel: lnd ignores that, too. */

@@ -20,6 +20,7 @@ import lnhub.ops.lnrpc.CommitmentType;
 import lnhub.ops.lnrpc.OpenChannelRequest;
 import lnhub.ops.lnrpc.PolicyUpdateRequest;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 
 /** What lnd's requests about channels ask for. */
@@ -39,11 +40,7 @@ final class ChannelRequests {
             throw Requests.invalid("min_htlc_msat must be 0 or 1, got " + request.getMinHtlcMsat() + ": the node has"
                     + " one minimum for all of its channels, hub.channel.htlc-minimum-msat");
         }
-        CommitmentType type = request.getCommitmentType();
-        if (type != CommitmentType.UNKNOWN_COMMITMENT_TYPE && type != CommitmentType.ANCHORS) {
-            throw Requests.invalid("commitment_type must be ANCHORS or left out, got " + type
-                    + ": the node opens no others");
-        }
+        Optional<CommitmentFormat> format = format(request.getCommitmentType());
         ByteString key = request.getNodePubkey();
         PublicKey nodeId = key.isEmpty() ? Requests.publicKey("node_pubkey_string", request.getNodePubkeyString())
                 : Requests.publicKey("node_pubkey", key);
@@ -61,7 +58,17 @@ final class ChannelRequests {
         return new OpenChannel(nodeId, capacitySat, pushSat * 1000, !request.getPrivate(),
                 Requests.feeratePerKw(request.getSatPerVbyte(), request.getSatPerByte(), request.getTargetConf(),
                         feeWithin), csv, Requests.optional(request.getCloseAddress()), request.getScidAlias(),
-                request.getZeroConf());
+                request.getZeroConf(), format);
+    }
+
+    private static Optional<CommitmentFormat> format(CommitmentType type) {
+        return switch (type) {
+            case UNKNOWN_COMMITMENT_TYPE -> Optional.empty();
+            case ANCHORS -> Optional.of(CommitmentFormat.ANCHORS);
+            case ZERO_FEE_COMMITMENTS -> Optional.of(CommitmentFormat.ZERO_FEE);
+            default -> throw Requests.invalid("commitment_type must be ZERO_FEE_COMMITMENTS, ANCHORS or left out, got "
+                    + type + ": the node opens no others");
+        };
     }
 
     /** The same for one that the wallet does not open by itself. */

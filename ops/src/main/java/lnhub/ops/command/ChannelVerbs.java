@@ -32,6 +32,7 @@ final class ChannelVerbs {
     static final class OpenChannel extends Verb {
         /** By lncli's names. The node says which ones it opens. */
         private static final Map<String, CommitmentType> TYPES = Map.of("anchors", CommitmentType.ANCHORS,
+                "zero-fee", CommitmentType.ZERO_FEE_COMMITMENTS,
                 "tweakless", CommitmentType.STATIC_REMOTE_KEY, "taproot", CommitmentType.TAPROOT,
                 "taproot-final", CommitmentType.TAPROOT, "taproot-staging", CommitmentType.SIMPLE_TAPROOT);
 
@@ -71,7 +72,8 @@ final class ChannelVerbs {
         private boolean scidAlias;
         @Option(names = "--zero_conf", description = "use it before its funding confirms, if the peer agrees")
         private boolean zeroConf;
-        @Option(names = "--channel_type", paramLabel = "TYPE", description = "anchors, as all that the node opens")
+        @Option(names = "--channel_type", paramLabel = "TYPE", description = "anchors or zero-fee; without it,"
+                + " zero-fee where that is possible")
         private String type;
         @Option(names = "--min_htlc_msat", description = "the smallest HTLC that we take: the node has one minimum for"
                 + " all channels, and refuses others")
@@ -155,7 +157,7 @@ final class ChannelVerbs {
                 throw wrong("either LOCAL_AMT or --fundmax must be given");
             }
             if (type != null && !TYPES.containsKey(type)) {
-                throw wrong("--channel_type must be anchors, got " + type);
+                throw wrong("--channel_type must be anchors or zero-fee, got " + type);
             }
             Long push = pushAmount != null ? pushAmount : pushAmountFlag;
             return OpenChannelRequest.newBuilder().setNodePubkey(bytes("NODE_KEY", key))

@@ -63,7 +63,8 @@ class ChannelAcceptorTest extends ApiFixture {
     void aProgramIsAskedAndAnswersOverOneCall() throws Exception {
         StreamObserver<ChannelAcceptResponse> answers = begin();
         node.acceptors().program.get(60, TimeUnit.SECONDS).next(new Request(FakeNode.PEER, FakeNode.HASH,
-                FakeNode.SECRET, 100_000, 5_000, 354, Long.MAX_VALUE, 1_000, 1, 253, 144, 483, 1, true, false, true));
+                FakeNode.SECRET, 100_000, 5_000, 354, Long.MAX_VALUE, 1_000, 1, 253, 144, 483, 1, true, false, true,
+                false));
         assertThat(heard.poll(60, TimeUnit.SECONDS)).isEqualTo(ChannelAcceptRequest.newBuilder()
                 .setNodePubkey(Messages.bytes(FakeNode.PEER)).setChainHash(Messages.bytes(FakeNode.HASH))
                 .setPendingChanId(Messages.bytes(FakeNode.SECRET)).setFundingAmt(100_000).setPushAmt(5_000)
@@ -82,6 +83,13 @@ class ChannelAcceptorTest extends ApiFixture {
         answers.onCompleted();
         assertThat(heard.poll(60, TimeUnit.SECONDS)).isEqualTo(END);
         node.acceptors().left.get(60, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void zeroFeeCommitmentsHaveATypeOfTheirOwn() {
+        assertThat(AcceptorMessages.request(new Request(FakeNode.PEER, FakeNode.HASH, FakeNode.SECRET, 100_000, 0, 354,
+                1, 1_000, 1, 0, 144, 114, 1, false, false, false, true)).getCommitmentType())
+                .isEqualTo(CommitmentType.ZERO_FEE_COMMITMENTS);
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +42,8 @@ class LndNumbersTest {
     void everyFieldMethodAndConstantIsLnds() throws IOException {
         List<String> ours = ours();
         assertThat(ours).hasSizeGreaterThan(400);
-        assertThat(recorded()).containsAll(ours);
+        assertThat(ours).filteredOn(Predicate.not(recorded()::contains)).as("what lnd does not have")
+                .containsExactly("enum lnrpc.CommitmentType ZERO_FEE_COMMITMENTS 100");
     }
 
     @Test

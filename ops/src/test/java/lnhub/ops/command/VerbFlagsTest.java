@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import lnhub.actors.api.NodeApi;
 import lnhub.ops.FakeNode;
+import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,15 +35,18 @@ class VerbFlagsTest extends VerbsFixture {
     /** Only with anchors can a forced close be paid for when fees have risen. */
     @Test
     void channelsAreOpenedWithAnchorsOnly() throws Exception {
+        json("openchannel", FakeNode.PEER.toHex(), "100000", "--channel_type", "zero-fee");
+        assertThat(node.last(NodeApi.OpenChannel.class).format()).contains(CommitmentFormat.ZERO_FEE);
         json("openchannel", FakeNode.PEER.toHex(), "100000", "--channel_type", "anchors", "--min_htlc_msat", "1");
+        assertThat(node.last(NodeApi.OpenChannel.class).format()).contains(CommitmentFormat.ANCHORS);
         assertThat(run("openchannel", FakeNode.PEER.toHex(), "100000", "--channel_type", "tweakless")).isEqualTo(1);
-        assertThat(err.toString()).contains("must be ANCHORS or left out, got STATIC_REMOTE_KEY");
+        assertThat(err.toString()).contains("must be ZERO_FEE_COMMITMENTS, ANCHORS or left out, got STATIC_REMOTE_KEY");
         assertThat(run("openchannel", FakeNode.PEER.toHex(), "100000", "--channel_type", "taproot")).isEqualTo(1);
         assertThat(err.toString()).contains("got TAPROOT: the node opens no others");
         assertThat(run("openchannel", FakeNode.PEER.toHex(), "100000", "--channel_type", "legacy")).isEqualTo(2);
         assertThat(run("openchannel", FakeNode.PEER.toHex(), "100000", "--min_htlc_msat", "1000")).isEqualTo(1);
         assertThat(err.toString()).contains("min_htlc_msat must be 0 or 1, got 1000", "htlc-minimum-msat");
-        assertThat(node.asked).filteredOn(NodeApi.OpenChannel.class::isInstance).hasSize(1);
+        assertThat(node.asked).filteredOn(NodeApi.OpenChannel.class::isInstance).hasSize(2);
     }
 
     @Test

@@ -127,7 +127,7 @@ class WebSocketsTest {
         Ear ear = new Ear();
         WebSocket socket = open(asAdmin(), "/v1/channels/acceptor?method=POST", ear);
         node.acceptors().program.get(50, TimeUnit.SECONDS).next(new Request(FakeNode.PEER, FakeNode.HASH,
-                FakeNode.SECRET, 100_000, 5_000, 354, 1, 1_000, 1, 253, 144, 483, 1, true, false, false));
+                FakeNode.SECRET, 100_000, 5_000, 354, 1, 1_000, 1, 253, 144, 483, 1, true, false, false, false));
         String id = ear.json().path("result").path("pending_chan_id").asText();
         assertThat(Base64.getDecoder().decode(id)).isEqualTo(FakeNode.SECRET.toArray());
         for (boolean accept : new boolean[] {true, false, true}) {

@@ -13,7 +13,8 @@ final class Usable {
             Features.GOSSIP_QUERIES, Features.VAR_ONION_OPTIN, Features.STATIC_REMOTEKEY, Features.PAYMENT_SECRET,
             Features.BASIC_MPP, Features.LARGE_CHANNELS, Features.ANCHORS, Features.SHUTDOWN_ANYSEGWIT,
             Features.CHANNEL_TYPE, Features.SCID_ALIAS, Features.PAYMENT_METADATA, Features.ZEROCONF,
-            Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA, Features.ONION_MESSAGES);
+            Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA, Features.ONION_MESSAGES,
+            Features.ZERO_FEE_COMMITMENTS);
 
     private Usable() {
     }
