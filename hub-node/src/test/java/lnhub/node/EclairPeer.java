@@ -94,8 +94,17 @@ final class EclairPeer implements LivePeer {
 
     @Override
     public String open(PublicKey node, InetSocketAddress address, long capacitySat, long pushMsat) {
+        return open(node, ANCHORS, capacitySat, pushMsat);
+    }
+
+    @Override
+    public String openZeroFee(PublicKey node, long capacitySat, long pushMsat) {
+        return open(node, "zero_fee_commitments", capacitySat, pushMsat);
+    }
+
+    private String open(PublicKey node, String type, long capacitySat, long pushMsat) {
         String answer = call("open", "nodeId", node.toHex(), "fundingSatoshis", Long.toString(capacitySat),
-                "pushMsat", Long.toString(pushMsat), "channelType", ANCHORS, "announceChannel", "true",
+                "pushMsat", Long.toString(pushMsat), "channelType", type, "announceChannel", "true",
                 "fundingFeeBudgetSatoshis", FUNDING_FEE_SAT).asText();
         // "created channel ID with fundingTxId=TXID and fees=..."
         String created = "created channel ";

@@ -34,20 +34,24 @@ class InteropForceCloseIT {
     /** A node acts on a block a while after it has seen it. */
     private static final Duration PAUSE = Duration.ofSeconds(2);
     /** Where no HTLC is in the way. */
-    private static final int DELAY_BLOCKS = 36;
+    static final int DELAY_BLOCKS = 36;
     /** The longest delays and expiries that the nodes may ask of each other, several times over. */
     private static final int MAX_BLOCKS = 4_000;
 
+    InteropNetwork network;
+    String funding;
     @TempDir
     private Path folder;
-    private InteropNetwork network;
     private OwnNode carol;
     private OwnNode dave;
-    private String funding;
+
+    InteropNetwork network(Path in) {
+        return new InteropNetwork(in);
+    }
 
     @BeforeEach
     void start() {
-        network = new InteropNetwork(folder);
+        network = network(folder);
         // What earlier tests left to the peer would still be coming in while its money is counted.
         mineUntil(() -> network.peer.endAllChannels() == 0, DELAY_BLOCKS, () -> "the peer's older channels do not end");
         carol = network.carol();
@@ -123,8 +127,12 @@ class InteropForceCloseIT {
         network.killHub();
         network.hub.restore();
         network.restartHub();
-        await("the peer's commitment transaction", () -> !network.chain.isUnspent(funding));
+        awaitCloseAfterDataLoss();
         mineUntilPaid(hubSat, peerSat, DELAY_BLOCKS);
+    }
+
+    void awaitCloseAfterDataLoss() {
+        await("the peer's commitment transaction", () -> !network.chain.isUnspent(funding));
     }
 
     private void forceClose(Side closer) {
@@ -137,7 +145,7 @@ class InteropForceCloseIT {
     }
 
     /** Both wallets, and the hub has nothing left to do on chain. */
-    private void mineUntilPaid(long hubSat, long peerSat, int step) {
+    void mineUntilPaid(long hubSat, long peerSat, int step) {
         mineUntil(() -> isPaid(network.hub.onChainSat(), hubSat) && isPaid(network.peer.onChainSat(), peerSat)
                 && network.hub.pendingChannels() == 0, step, () -> "the hub has " + network.hub.onChainSat() + " of "
                 + hubSat + " sat and " + network.hub.pendingChannels() + " channels to end, the peer has "

@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import lnhub.actors.chain.FeeRates;
 import lnhub.node.config.NodeConfig;
+import lnhub.ops.lnrpc.CommitmentType;
 import lnhub.ops.lnrpc.Payment;
 import lnhub.ops.lnrpc.PaymentFailureReason;
 import lnhub.protocol.crypto.PublicKey;
@@ -49,14 +50,21 @@ final class InteropNetwork implements AutoCloseable {
     final LiveChain chain = new LiveChain(settings);
     final OwnNode hub;
     private final Path folder;
+    private final CommitmentType type;
     private final List<OwnNode> nodes = new ArrayList<>();
     private final Set<OwnNode> frozen = new HashSet<>();
     private final Map<OwnNode, String> fundings = new HashMap<>();
     private volatile boolean peerRuns = true;
 
     InteropNetwork(Path folder) {
+        this(folder, CommitmentType.ANCHORS);
+    }
+
+    /** @param type of the channel between hub and peer */
+    InteropNetwork(Path folder, CommitmentType type) {
         this.folder = folder;
-        hub = start("hub");
+        this.type = type;
+        hub = start("hub", hubSettings());
         chain.pay(peer.newAddress(), COINS, COIN_SAT);
         mine(1);
         hub.connect(peer.nodeId(), peer.address());
@@ -75,8 +83,12 @@ final class InteropNetwork implements AutoCloseable {
         return node;
     }
 
-    private OwnNode start(String alias) {
-        OwnNode node = OwnNode.start(alias, folder, settings);
+    private String hubSettings() {
+        return "channel.zero-fee-commitments = " + (type == CommitmentType.ZERO_FEE_COMMITMENTS) + "\n";
+    }
+
+    private OwnNode start(String alias, String more) {
+        OwnNode node = OwnNode.start(alias, folder, settings, more);
         nodes.add(node);
         chain.pay(node.newAddress(), COINS, COIN_SAT);
         return node;
@@ -128,7 +140,7 @@ final class InteropNetwork implements AutoCloseable {
 
     /** @param more settings, under hub */
     void restartHub(String more) {
-        hub.startAgain(more);
+        hub.startAgain(hubSettings() + more);
         frozen.remove(hub);
     }
 
@@ -171,7 +183,7 @@ final class InteropNetwork implements AutoCloseable {
 
     /** A node with a public channel to the hub. */
     OwnNode carol() {
-        OwnNode carol = start("carol");
+        OwnNode carol = start("carol", "");
         mine(1);
         carol.connect(hub.nodeId(), hub.address());
         String funding = carol.open(hub.nodeId(), CAPACITY_SAT, PUSH_SAT);
@@ -183,7 +195,7 @@ final class InteropNetwork implements AutoCloseable {
 
     /** A node with a public channel to the peer. */
     OwnNode dave() {
-        OwnNode dave = start("dave");
+        OwnNode dave = start("dave", "");
         mine(1);
         dave.connect(peer.nodeId(), peer.address());
         String funding = dave.open(peer.nodeId(), CAPACITY_SAT, PUSH_SAT);
@@ -201,12 +213,15 @@ final class InteropNetwork implements AutoCloseable {
         String funding = openUnconfirmed(opener);
         mine(DEPTH);
         awaitUsable(funding);
+        assertThat(hub.channel(funding).orElseThrow().getCommitmentType()).isEqualTo(type);
         return funding;
     }
 
     String openUnconfirmed(Side opener) {
         String funding = opener == Side.HUB ? hub.open(peer.nodeId(), CAPACITY_SAT, PUSH_SAT)
-                : peer.open(hub.nodeId(), hub.address(), CAPACITY_SAT, PUSH_SAT * 1000);
+                : type == CommitmentType.ZERO_FEE_COMMITMENTS
+                        ? peer.openZeroFee(hub.nodeId(), CAPACITY_SAT, PUSH_SAT * 1000)
+                        : peer.open(hub.nodeId(), hub.address(), CAPACITY_SAT, PUSH_SAT * 1000);
         await("the funding transaction", () -> chain.isUnspent(funding));
         return funding;
     }

@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.crypto.PublicKey;
+import org.junit.jupiter.api.Assumptions;
 
 /**
  * A running Lightning node that somebody else wrote, as its operator sees it. Channels are named by their funding
@@ -45,6 +46,11 @@ interface LivePeer extends Purse, AutoCloseable {
      * @return its funding output, once the transaction is published
      */
     String open(PublicKey node, InetSocketAddress address, long capacitySat, long pushMsat);
+
+    /** The same with zero-fee commitments, to a node that is connected. The test is skipped where it has none. */
+    default String openZeroFee(PublicKey node, long capacitySat, long pushMsat) {
+        return Assumptions.abort(version() + " cannot be asked for a zero-fee channel");
+    }
 
     /** Empty when it does not know such a channel, or not any more. */
     Optional<PeerChannel> channel(PublicKey node, String funding);

@@ -68,8 +68,13 @@ final class OwnNode implements AutoCloseable {
     }
 
     static OwnNode start(String alias, Path parent, InteropSettings settings) {
+        return start(alias, parent, settings, "");
+    }
+
+    /** @param more settings, under hub */
+    static OwnNode start(String alias, Path parent, InteropSettings settings, String more) {
         OwnNode node = new OwnNode(alias, parent.resolve(alias), settings);
-        node.run(0, "");
+        node.run(0, more);
         return node;
     }
 
