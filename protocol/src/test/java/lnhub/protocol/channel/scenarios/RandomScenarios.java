@@ -26,7 +26,8 @@ public final class RandomScenarios {
         // The default slots are slow to sign, so few seeds have them: with the default reserve, or a smaller wallet.
         boolean defaults = seed % 40 == 39;
         rate = (int) (defaults ? dice.pick(100, 28, 6) : dice.pick(100, 100, 100, 40, 15));
-        slots = defaults ? Math.min(DEFAULT_SLOTS, format.maxHtlcs()) : (int) dice.pick(4, 4, 4, 12, 12, 50);
+        // A cheater needs one more slot, for the payment that revokes its commitment.
+        slots = defaults ? Math.min(DEFAULT_SLOTS, format.maxHtlcs() - 1) : (int) dice.pick(4, 4, 4, 12, 12, 50);
     }
 
     public Scenario scenario() {

@@ -93,6 +93,8 @@ public final class ScenarioChannel {
             pair.hold = false;
             pair.pay(peer, firstPayment, CHEATED_SAT * 1000);
             pair.exchange();
+            assertThat(peer.commitments().localNumber()).as("the cheater has revoked its commitment")
+                    .isGreaterThan(commitment.number());
         }
         pair.disconnect();
         hub.effects.clear();
