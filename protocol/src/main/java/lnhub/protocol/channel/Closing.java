@@ -11,6 +11,7 @@ import lnhub.protocol.wire.ChannelReestablish;
 /**
  * A mutual close is signed by both and published; it waits to be confirmed, and is then {@link OnChain}.
  *
+ * @param transaction of all versions that both sides have signed, the one that pays most
  * @param lost whether the database has lost its whole negotiation, and so perhaps commitments before that
  */
 public record Closing(Funded funded, Bytes transaction, boolean lost) implements Live {
@@ -28,7 +29,7 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
         return false;
     }
 
-    /** Nothing is signed from here on, but an older database comes here by finding the close in the mempool. */
+    /** No commitment is signed from here on, but an older database comes here by finding the close in the mempool. */
     @Override
     public Optional<Command> lossProvedBy(ChannelMessage message, ChannelSigner signer) {
         return message instanceof ChannelReestablish theirs
@@ -55,6 +56,8 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
     public ChannelState applyHere(Event event) {
         return switch (event) {
             case Event.ClosingSignedSent sent -> this;
+            case Event.ShutdownDecided raised -> with(funded.shutdownDecided(raised));
+            case Event.ShutdownReceived again -> with(funded.shutdownReceived(again.script()));
             // Any close that both have signed will do, but mempools keep the one that pays most.
             case Event.ClosingAgreed agreed ->
                     paysMore(agreed.transaction()) ? new Closing(funded, agreed.transaction(), lost) : this;

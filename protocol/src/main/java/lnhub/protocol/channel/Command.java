@@ -89,7 +89,7 @@ public sealed interface Command {
     }
 
     /**
-     * Close together.
+     * Close together. With a fee rate, to a channel that is closing with option_simple_close: replace its close.
      *
      * @param feeratePerKw what we offer first, if we pay; empty: as the chain estimates
      * @param highestPerKw what we do not go beyond then, whatever the peer wants; empty: as always

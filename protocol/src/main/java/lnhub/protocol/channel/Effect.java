@@ -30,8 +30,8 @@ public sealed interface Effect {
     }
 
     /**
-     * A funding_created, funding_signed, commitment_signed, revoke_and_ack or closing_signed for the first time, or a
-     * channel_reestablish.
+     * A funding_created, funding_signed, commitment_signed, revoke_and_ack or signature of a mutual close for the first
+     * time, or a channel_reestablish.
      */
     record SendBinding(Message message) implements Binding {
     }

@@ -8,6 +8,8 @@ import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.commitment.Tally;
+import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
@@ -183,6 +185,12 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
     /** No mutual close is signed before this holds. Only an HTLC of ours that is proposed already can follow. */
     public boolean maySignClose() {
         return localShutdown.isPresent() && remoteShutdown.isPresent() && !commitments.hasHtlcs();
+    }
+
+    /** What a mutual close pays us, or the peer, before its fee. Meaningful once {@link #maySignClose} holds. */
+    public long finalMsat(boolean local) {
+        Tally last = Tally.of(commitments, View.REMOTE_SIGNED, List.of());
+        return local ? last.toOtherMsat() : last.toHolderMsat();
     }
 
     public boolean isShuttingDown() {

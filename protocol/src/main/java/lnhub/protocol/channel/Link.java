@@ -28,15 +28,16 @@ import lnhub.protocol.wire.TlvStream;
  * @param signing how soon a {@link Command.Sign} comes
  * @param shutdown when the peer is to be told on this connection that we close
  * @param negotiation what has been said of a channel that does not exist yet
- * @param closingFees how far the closing fee is negotiated
+ * @param closingFees how far the fee of a legacy close is negotiated
  * @param chain what this channel has been told of the chain beyond what it records
  * @param half the peer's announcement_signatures, where they came before they could be checked
  * @param patience with what went wrong between us and the peer; it outlives the connection
+ * @param closingProposals how far a close with option_simple_close is
  */
 public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Update> proposed,
         List<Update> received, Signing signing, ShutdownDue shutdown, Acks acks, Optional<OpeningTerms> negotiation,
-        ClosingFees closingFees, VolatileChainState chain, Optional<AnnouncementSignatures> half, Patience patience)
-        implements UnsignedUpdates {
+        ClosingFees closingFees, VolatileChainState chain, Optional<AnnouncementSignatures> half, Patience patience,
+        ClosingProposals closingProposals) implements UnsignedUpdates {
 
     /**
      * DOWN: no connection. SYNCING: waiting for the peer's channel_reestablish. READY_FIRST: the same, of a peer that
@@ -60,8 +61,8 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     public enum ShutdownDue { NOT, SOON, LAST }
 
     public static final Link DOWN = new Link(Phase.DOWN, Optional.empty(), List.of(), List.of(), Signing.NONE,
-            ShutdownDue.NOT, Acks.NONE, Optional.empty(), ClosingFees.NONE, VolatileChainState.UNKNOWN, Optional.empty(),
-            Patience.NEW);
+            ShutdownDue.NOT, Acks.NONE, Optional.empty(), ClosingFees.NONE, VolatileChainState.UNKNOWN,
+            Optional.empty(), Patience.NEW, ClosingProposals.NONE);
 
     /** A peer's slip or a race is over after a reconnection or two. */
     private static final int MOST_REFUSALS = 5;
@@ -170,24 +171,26 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     /** What survives a disconnection: acknowledgements do not belong to the connection. */
     public Link disconnected() {
         return new Link(Phase.DOWN, Optional.empty(), List.of(), List.of(), Signing.NONE, ShutdownDue.NOT, acks,
-                Optional.empty(), closingFees, chain, Optional.empty(), patience);
+                Optional.empty(), closingFees, chain, Optional.empty(), patience, closingProposals);
     }
 
     public Link connected(Phase phase, Command.PeerFeatures features) {
         return new Link(phase, Optional.of(features), List.of(), List.of(), Signing.NONE, ShutdownDue.NOT,
                 phase == Phase.UP ? acks.assured(StateTrust.SIGNED) : acks.overANewConnection(), Optional.empty(),
-                closingFees.connected(), chain, Optional.empty(), patience.overANewConnection());
+                closingFees.connected(), chain, Optional.empty(), patience.overANewConnection(),
+                closingProposals.connected());
     }
 
     public Link resumed(Phase phase) {
         return new Link(phase, features, proposed, received, signing, shutdown,
-                acks.assured(StateTrust.REESTABLISHED), negotiation, closingFees, chain, half, patience);
+                acks.assured(StateTrust.REESTABLISHED), negotiation, closingFees, chain, half, patience,
+                closingProposals);
     }
 
     /** The peer sends channel_ready first, and channel_reestablish only once it has ours. */
     public Link readyFirst() {
         return new Link(Phase.READY_FIRST, features, proposed, received, signing, shutdown, acks, negotiation,
-                closingFees, chain, half, patience);
+                closingFees, chain, half, patience, closingProposals);
     }
 
     /** Without its unknown records, which a stranger can make a hundred kilobytes. */
@@ -218,7 +221,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     /** The peer has signed what we take. */
     public Link accepting() {
         return new Link(Phase.UP, features, proposed, received, signing, shutdown, acks.assured(StateTrust.SIGNED),
-                negotiation, closingFees, chain, half, patience.accepting());
+                negotiation, closingFees, chain, half, patience.accepting(), closingProposals);
     }
 
     public Link awaiting(Optional<Patience.Awaited> answer) {
@@ -231,17 +234,17 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public Link with(Patience patience) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience);
+                chain, half, patience, closingProposals);
     }
 
     private Link withHalf(Optional<AnnouncementSignatures> half) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience);
+                chain, half, patience, closingProposals);
     }
 
     public Link proposing(Update update) {
         return new Link(phase, features, append(proposed, update), received, signing, shutdown, acks, negotiation,
-                closingFees, chain, half, patience);
+                closingFees, chain, half, patience, closingProposals);
     }
 
     public Link receiving(Update update) {
@@ -250,14 +253,14 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public Link receiving(List<Update> received) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience);
+                chain, half, patience, closingProposals);
     }
 
     /** After our commitment_signed: nothing of ours is unsigned. */
     public Link signed() {
         boolean fee = proposed.stream().anyMatch(Update.Fee.class::isInstance);
         return new Link(phase, features, List.of(), received, Signing.NONE, shutdown, acks, negotiation, closingFees,
-                chain, half, fee ? patience.withoutObjection() : patience);
+                chain, half, fee ? patience.withoutObjection() : patience, closingProposals);
     }
 
     /**
@@ -275,27 +278,32 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public Link signing(Signing signing) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience);
+                chain, half, patience, closingProposals);
     }
 
     public Link shutdown(ShutdownDue shutdown) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience);
+                chain, half, patience, closingProposals);
     }
 
     public Link with(Acks acks) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience);
+                chain, half, patience, closingProposals);
     }
 
     public Link with(Optional<OpeningTerms> negotiation) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience);
+                chain, half, patience, closingProposals);
     }
 
     public Link with(ClosingFees fees) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, fees,
-                chain, half, patience);
+                chain, half, patience, closingProposals);
+    }
+
+    public Link with(ClosingProposals closingProposals) {
+        return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
+                chain, half, patience, closingProposals);
     }
 
     /** What a command of the chain's says of how far it has been told. */
@@ -353,7 +361,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public Link with(VolatileChainState chain) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience);
+                chain, half, patience, closingProposals);
     }
 
     public Link taking(long htlcId) {

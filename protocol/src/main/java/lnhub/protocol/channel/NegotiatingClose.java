@@ -21,7 +21,8 @@ public record NegotiatingClose(Funded funded) implements Live {
     /** Whether the peer has a signature of ours for a close: it may have published that, and its answer be lost. */
     public static boolean mayBePublished(Live state, Link link) {
         return state instanceof NegotiatingClose && link.chain().spend().isEmpty()
-                && (link.closingFees().sentSat() >= 0 || link.closingFees().cuts() > 0);
+                && (link.closingFees().sentSat() >= 0 || link.closingFees().cuts() > 0
+                        || link.closingProposals().anySigned());
     }
 
     @Override

@@ -7,6 +7,7 @@ import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.PublishedClaim;
+import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelMessage;
@@ -30,8 +31,6 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     public static final String REPEATED = "a reorganisation removed its close, which is published again";
     /** The reason of a force close that the operator has asked for. Journals have these words too. */
     public static final String BY_OPERATOR = "the operator asked for it";
-    /** What a transaction ends with: to apply an event must not fail, so none is parsed. */
-    private static final Bytes NO_LOCK_TIME = Bytes.fromHex("00000000");
 
     /** Nothing has spent the funding output yet. */
     static OnChain published(Live state, Event.ForceCloseStarted started) {
@@ -90,10 +89,8 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         return new OnChain(funded, close, reason, true, facts, resolved, failed, claims);
     }
 
-    /** No commitment has its lock time. */
     public boolean publishesMutualClose() {
-        return transaction.filter(raw -> raw.length() > NO_LOCK_TIME.length()
-                && raw.slice(raw.length() - NO_LOCK_TIME.length(), raw.length()).equals(NO_LOCK_TIME)).isPresent();
+        return transaction.filter(ClosingTransaction::isMutualClose).isPresent();
     }
 
     /** The transaction in the chain that spends the funding output. */

@@ -8,13 +8,18 @@ import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
-/** The transaction both sides sign in closing_signed (BOLT 3, "Legacy Closing Transaction"). */
+/** The transaction of a mutual close (BOLT 3, "Closing Transaction" and "Legacy Closing Transaction"). */
 public final class ClosingTransaction {
     /** A transaction with one input and no outputs, and the witness of two signatures of 73 bytes. */
     private static final int WEIGHT_WITHOUT_OUTPUTS = 4 * (4 + 1 + 41 + 1 + 4) + 224;
     /** So much less than expected the two signatures can weigh; some implementations count on it. */
     private static final int SHORTER_SIGNATURES = 4;
     private static final int SEQUENCE_FINAL = 0xFFFFFFFF;
+    private static final int SEQUENCE_REPLACEABLE = 0xFFFFFFFD;
+    /** In a signed transaction: after version, segwit marker, number of inputs, outpoint and the empty script. */
+    private static final int SEQUENCE_OFFSET = 4 + 2 + 1 + 36 + 1;
+    private static final Bytes REPLACEABLE = Bytes.fromHex("fdffffff");
+    private static final Bytes NO_LOCK_TIME = Bytes.fromHex("00000000");
 
     private final PublicKey localFundingKey;
     private final PublicKey remoteFundingKey;
@@ -25,7 +30,8 @@ public final class ClosingTransaction {
     private final UnsignedTransaction transaction;
 
     private ClosingTransaction(OutPoint funding, long capacitySat, PublicKey localFundingKey,
-            PublicKey remoteFundingKey, Optional<TransactionOutput> local, Optional<TransactionOutput> remote) {
+            PublicKey remoteFundingKey, Optional<TransactionOutput> local, Optional<TransactionOutput> remote,
+            int sequence, int lockTime) {
         this.localFundingKey = localFundingKey;
         this.remoteFundingKey = remoteFundingKey;
         this.capacitySat = capacitySat;
@@ -39,11 +45,40 @@ public final class ClosingTransaction {
         }
         sorted.sort(null);
         this.outputs = List.copyOf(sorted);
-        this.transaction = new UnsignedTransaction(UnsignedTransaction.DEFAULT_VERSION, funding, SEQUENCE_FINAL,
-                outputs, 0);
+        this.transaction = new UnsignedTransaction(UnsignedTransaction.DEFAULT_VERSION, funding, sequence, outputs,
+                lockTime);
     }
 
     /**
+     * The transaction of closing_complete and closing_sig.
+     *
+     * @throws IllegalArgumentException when it has no output
+     */
+    public static ClosingTransaction simple(OutPoint funding, long capacitySat, PublicKey localFundingKey,
+            PublicKey remoteFundingKey, Optional<TransactionOutput> local, Optional<TransactionOutput> remote,
+            long lockTime) {
+        return new ClosingTransaction(funding, capacitySat, localFundingKey, remoteFundingKey, local, remote,
+                SEQUENCE_REPLACEABLE, (int) lockTime);
+    }
+
+    /**
+     * Whether a signed spend of a funding output has the sequence of a simple close or the lock time of a legacy one.
+     * No commitment has either. Nothing is parsed, so that applying an event cannot fail.
+     */
+    public static boolean isMutualClose(Bytes signed) {
+        return isSimpleClose(signed) || signed.length() > NO_LOCK_TIME.length()
+                && signed.slice(signed.length() - NO_LOCK_TIME.length(), signed.length()).equals(NO_LOCK_TIME);
+    }
+
+    /** Whether a signed spend of a funding output has the sequence of a simple close. */
+    public static boolean isSimpleClose(Bytes signed) {
+        int end = SEQUENCE_OFFSET + REPLACEABLE.length();
+        return signed.length() > end && signed.slice(SEQUENCE_OFFSET, end).equals(REPLACEABLE);
+    }
+
+    /**
+     * The transaction of closing_signed.
+     *
      * @param localSat the local balance, rounded down, before the fee
      * @param remoteSat the remote balance, rounded down, before the fee
      * @param feeSat the fee_satoshis proposed, paid by the funder
@@ -66,7 +101,7 @@ public final class ClosingTransaction {
         }
         return new ClosingTransaction(funding, capacitySat, localFundingKey, remoteFundingKey,
                 output(localSat - (localIsFunder ? feeSat : 0), localScript, dustLimitSat),
-                output(remoteSat - (localIsFunder ? 0 : feeSat), remoteScript, dustLimitSat));
+                output(remoteSat - (localIsFunder ? 0 : feeSat), remoteScript, dustLimitSat), SEQUENCE_FINAL, 0);
     }
 
     private static Optional<TransactionOutput> output(long amountSat, Bytes script, long dustLimitSat) {
@@ -76,15 +111,14 @@ public final class ClosingTransaction {
     }
 
     /**
-     * The variant in which the remote side gives up its own output, which it may (BOLT 3), and which a signature it
-     * sends may therefore be for. Empty when it is the only output, or there is none.
+     * The legacy variant in which the remote side gives up its own output, which it may (BOLT 3), and which a
+     * signature it sends may therefore be for. Empty when it is the only output, or there is none.
      */
     public Optional<ClosingTransaction> withoutRemoteOutput() {
         return remoteOutput.isEmpty() || localOutput.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ClosingTransaction(transaction.inputs().getFirst().outPoint(), capacitySat,
-                        localFundingKey,
-                        remoteFundingKey, localOutput, Optional.empty()));
+                        localFundingKey, remoteFundingKey, localOutput, Optional.empty(), SEQUENCE_FINAL, 0));
     }
 
     /**

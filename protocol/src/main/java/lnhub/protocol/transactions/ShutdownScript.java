@@ -4,6 +4,8 @@ import lnhub.protocol.units.Bytes;
 
 /** The scripts a closing transaction may pay to. */
 public final class ShutdownScript {
+    private static final int PUSHDATA1 = 76;
+
     private ShutdownScript() {
     }
 
@@ -15,6 +17,13 @@ public final class ShutdownScript {
      */
     public static boolean isAcceptable(Bytes script, boolean anySegwit) {
         return isP2wpkh(script) || isP2wsh(script) || anySegwit && isLaterSegwit(script);
+    }
+
+    /** OP_RETURN and a single push of 6 to 80 bytes, which option_simple_close allows (the same place). */
+    public static boolean isOpReturn(Bytes script) {
+        int length = script.length();
+        return length >= 8 && length <= 83 && script.at(0) == Op.RETURN && (length <= 77 ? script.at(1) == length - 2
+                : script.at(1) == PUSHDATA1 && script.at(2) == length - 3 && length >= 79);
     }
 
     /** P2PKH or P2SH: "may be accepted for backwards-compatibility" of peers that still send them (the same place). */

@@ -21,6 +21,8 @@ final class ChannelCodec {
             case ChannelReestablish m -> write(m, w);
             case Shutdown m -> write(m, w);
             case ClosingSigned m -> write(m, w);
+            case ClosingComplete m -> write(m, w);
+            case ClosingSig m -> write(m, w);
             case AnnouncementSignatures m -> write(m, w);
             case OpenChannel m -> OpeningCodec.write(m, w);
             case AcceptChannel m -> OpeningCodec.write(m, w);
@@ -206,6 +208,38 @@ final class ChannelCodec {
 
     private static void write(ClosingSigned m, WireWriter w) {
         w.bytes(m.channelId()).u64(m.feeSat()).bytes(m.signature());
+        TlvCodec.write(m.tlvs(), w);
+    }
+
+    static ClosingComplete readClosingComplete(WireReader r) throws MalformedMessage {
+        return new ClosingComplete(
+                r.bytes32("channel_id"),
+                r.bytesWithLength("closer_scriptpubkey"),
+                r.bytesWithLength("closee_scriptpubkey"),
+                sat(r, "fee_satoshis"),
+                r.u32("locktime"),
+                TlvCodec.read(r, ClosingOutputs.TLVS));
+    }
+
+    private static void write(ClosingComplete m, WireWriter w) {
+        w.bytes(m.channelId()).bytesWithLength(m.closerScript()).bytesWithLength(m.closeeScript()).u64(m.feeSat())
+                .u32(m.lockTime());
+        TlvCodec.write(m.tlvs(), w);
+    }
+
+    static ClosingSig readClosingSig(WireReader r) throws MalformedMessage {
+        return new ClosingSig(
+                r.bytes32("channel_id"),
+                r.bytesWithLength("closer_scriptpubkey"),
+                r.bytesWithLength("closee_scriptpubkey"),
+                sat(r, "fee_satoshis"),
+                r.u32("locktime"),
+                TlvCodec.read(r, ClosingOutputs.TLVS));
+    }
+
+    private static void write(ClosingSig m, WireWriter w) {
+        w.bytes(m.channelId()).bytesWithLength(m.closerScript()).bytesWithLength(m.closeeScript()).u64(m.feeSat())
+                .u32(m.lockTime());
         TlvCodec.write(m.tlvs(), w);
     }
 

@@ -34,6 +34,7 @@ public record Features(Bytes bits) {
     public static final int SCID_ALIAS = 46;
     public static final int PAYMENT_METADATA = 48;
     public static final int ZEROCONF = 50;
+    public static final int SIMPLE_CLOSE = 60;
 
     private static final Map<Integer, String> NAMES = Map.ofEntries(
             Map.entry(DATA_LOSS_PROTECT, "option_data_loss_protect"),
@@ -58,11 +59,12 @@ public record Features(Bytes bits) {
             Map.entry(SCID_ALIAS, "option_scid_alias"),
             Map.entry(PAYMENT_METADATA, "option_payment_metadata"),
             Map.entry(ZEROCONF, "option_zeroconf"),
-            Map.entry(60, "option_simple_close"),
+            Map.entry(SIMPLE_CLOSE, "option_simple_close"),
             Map.entry(62, "option_splice"));
 
     /** Feature to the feature it needs (BOLT 9's table), except needs that are assumed of every node. */
-    private static final Map<Integer, Integer> DEPENDENCIES = Map.of(ZEROCONF, SCID_ALIAS, 60, SHUTDOWN_ANYSEGWIT);
+    private static final Map<Integer, Integer> DEPENDENCIES =
+            Map.of(ZEROCONF, SCID_ALIAS, SIMPLE_CLOSE, SHUTDOWN_ANYSEGWIT);
 
     /** The field with exactly these bits set. */
     public static Features of(int... bits) {

@@ -78,6 +78,8 @@ public final class MessageCodec {
             case ChannelReady.TYPE -> OpeningCodec.readChannelReady(reader);
             case Shutdown.TYPE -> ChannelCodec.readShutdown(reader);
             case ClosingSigned.TYPE -> ChannelCodec.readClosingSigned(reader);
+            case ClosingComplete.TYPE -> ChannelCodec.readClosingComplete(reader);
+            case ClosingSig.TYPE -> ChannelCodec.readClosingSig(reader);
             case UpdateAddHtlc.TYPE -> ChannelCodec.readUpdateAddHtlc(reader);
             case UpdateFulfillHtlc.TYPE -> ChannelCodec.readUpdateFulfillHtlc(reader);
             case UpdateFailHtlc.TYPE -> ChannelCodec.readUpdateFailHtlc(reader);

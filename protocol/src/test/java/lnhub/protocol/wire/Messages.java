@@ -88,10 +88,15 @@ final class Messages {
     }
 
     private static Arbitrary<Message> closing(Arbitrary<TlvStream> tlvs) {
+        Arbitrary<TlvStream> signatures = tlvs.map(stream -> with(with(with(stream, 1, 64), 2, 64), 3, 64));
         return Arbitraries.oneOf(List.of(
                 Combinators.combine(bytes32(), bytes(0, 40), tlvs).as(Shutdown::new),
                 Combinators.combine(bytes32(), sat(), signature(), tlvs.map(stream -> with(stream, 1, 16)))
-                        .as(ClosingSigned::new)));
+                        .as(ClosingSigned::new),
+                Combinators.combine(bytes32(), bytes(0, 83), bytes(0, 83), sat(), u32(), signatures)
+                        .as(ClosingComplete::new),
+                Combinators.combine(bytes32(), bytes(0, 83), bytes(0, 83), sat(), u32(), signatures)
+                        .as(ClosingSig::new)));
     }
 
     private static Arbitrary<Message> announcements(Arbitrary<Bytes> extra) {

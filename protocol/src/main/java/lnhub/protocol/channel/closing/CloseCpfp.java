@@ -2,6 +2,7 @@ package lnhub.protocol.channel.closing;
 
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Command;
@@ -21,7 +22,7 @@ import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 
-/** Pays for a mutual close that waits in the mempool, with a child of our own output. */
+/** Pays for a mutual close that waits in the mempool, with a child of our own output, unless it can be replaced. */
 public record CloseCpfp(Closing state) {
     /** To have waited a block is worth this part of our output: a twentieth after two weeks. */
     private static final int PART_PER_BLOCK = 20 * 2_016;
@@ -33,8 +34,19 @@ public record CloseCpfp(Closing state) {
             return Decision.of(link, new Effect.PublishAgain(state.transaction()));
         }
         int waited = link.chain().spend().map(seen -> context.blocksWaited(seen.height())).orElse(0);
-        return waited == 0 || waited % FeePolicy.PATIENCE != 0 ? Decision.none(link)
-                : Decision.of(link, inMempool(state.funded(), link, context).orElse(this).child(link, context));
+        if (waited == 0 || waited % FeePolicy.PATIENCE != 0) {
+            return Decision.none(link);
+        }
+        return new SimpleClose(state).replaceIfOverdue(this, link, context).orElseGet(() ->
+                Decision.of(link, inMempool(state.funded(), link, context).orElse(this).child(link, context)));
+    }
+
+    /** The rate that the close should pay, if it is well behind that and the operator allows it. */
+    OptionalInt overduePerKw(Context context) {
+        ClaimRequest.Unconfirmed close = unconfirmed(ChainTransaction.parse(state.transaction()));
+        int perKw = wantedPerKw(close, (int) FeePolicy.lowestPerKw(context.feerateWithin()), context);
+        boolean allowed = perKw <= state.funded().highestClosingPerKw().orElse(perKw);
+        return allowed && isBehind(close, perKw, context) ? OptionalInt.of(perKw) : OptionalInt.empty();
     }
 
     /**
@@ -58,28 +70,29 @@ public record CloseCpfp(Closing state) {
         Optional<Command.Hasten> haste = link.chain().haste();
         ChainTransaction close = ChainTransaction.parse(state.transaction());
         int dayPerKw = (int) FeePolicy.lowestPerKw(context.feerateWithin());
-        int perKw = wantedPerKw(unconfirmed(close), dayPerKw, context);
-        boolean allowed = perKw <= state.funded().highestClosingPerKw().orElse(perKw);
-        Optional<Bytes> usual = ChildTransaction.of(close, unconfirmed(close), state.funded().params().closeScript(),
-                perKw)
-                .filter(child -> allowed && isBehind(unconfirmed(close), perKw, context))
-                .filter(child -> isWorthIt(close, ChainTransaction.parse(child), blocksSinceSeen(link, context)));
+        Optional<Bytes> usual = overduePerKw(context).stream().boxed().findAny()
+                .flatMap(perKw ->
+                        ChildTransaction.of(close, unconfirmed(close), state.funded().params().closeScript(), perKw))
+                .filter(child -> isWorthIt(close, ChainTransaction.parse(child), link, context));
         // Who asks for haste with a small budget must not get less than who asks for nothing.
         return Stream.concat(haste.flatMap(wanted -> hastyChild(wanted, dayPerKw)).stream(), usual.stream())
                 .min(Comparator.comparingLong(child -> ChainTransaction.parse(child).outputs().getFirst().amountSat()))
-                .map(child ->
-                        new Effect.PublishClaimAgain(new Publication(child, Optional.of(state.transaction()), true)))
-                .stream().toArray(Effect.Unbinding[]::new);
+                .map(child -> new Publication(child, Optional.of(state.transaction()), true))
+                .map(Effect.PublishClaimAgain::new).stream().toArray(Effect.Unbinding[]::new);
+    }
+
+    private boolean isWorthIt(ChainTransaction close, ChainTransaction child, Link link, Context context) {
+        long ownSat = close.outputs().get(child.inputs().getFirst().outPoint().index()).amountSat();
+        return isWorthIt(ownSat - child.outputs().getFirst().amountSat(), ownSat, link, context);
     }
 
     /**
-     * The fee is the funder's to pay. Who could count on a fundee's child would offer what just relays: unless the
-     * operator has named a rate, it costs no more than the time that our money has waited.
+     * The fee is the funder's to pay. Who could count on a fundee to pay would offer what just relays: unless the
+     * operator has named a rate, a fundee spends no more than the time that its money has waited is worth.
      */
-    private boolean isWorthIt(ChainTransaction close, ChainTransaction child, int waited) {
-        long ownSat = close.outputs().get(child.inputs().getFirst().outPoint().index()).amountSat();
+    boolean isWorthIt(long costSat, long ownSat, Link link, Context context) {
         return state.funded().params().funder() || state.funded().chosenClosingPerKw().isPresent()
-                || ownSat - child.outputs().getFirst().amountSat() <= ownSat * waited / PART_PER_BLOCK;
+                || costSat <= ownSat * blocksSinceSeen(link, context) / PART_PER_BLOCK;
     }
 
     /**

@@ -32,7 +32,7 @@ public final class EarlyShutdown {
         if (!link.isUp() || link.phase() == Link.Phase.UP || !link.closingFees().early().possible()) {
             return ShuttingDown.received(state, ClosingFees.Early.NONE.in(link), message, context);
         }
-        ShuttingDown.check(message, state.funded().params(), link);
+        ShuttingDown.check(message.scriptPubkey(), state.funded().params(), link);
         return Decision.none(new ClosingFees.Early(false, Optional.of(message.scriptPubkey()), false).in(link));
     }
 

@@ -12,8 +12,6 @@ import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.channel.commitment.Tally;
-import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Secp256k1;
@@ -27,26 +25,25 @@ import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.Warning;
 
 /**
- * Both sides look for a closing fee (BOLT 2, "Legacy Closing Negotiation"). The funder pays, so as
- * funder we offer what we hold for right, and more, up to a limit, only where the peer refuses that. As fundee we take
- * whatever relays. A disagreement does not end the connection: other channels use it, and the next one would bring the
- * same again.
+ * Both sides look for a closing fee (BOLT 2, "Legacy Closing Negotiation"). The funder pays, so as funder we offer what
+ * we hold for right, and more, up to a limit, only where the peer refuses that. As fundee we take whatever relays. A
+ * disagreement does not end the connection: other channels use it, and the next one would bring the same again.
  */
 public record LegacyClose(Funded funded) {
     /** 600 satoshi per virtual byte. What a peer demands beyond serves nobody but miners, of whom it may be one. */
     private static final int HIGHEST_FEERATE_PER_KW = 150_000;
-    /** A mutual close cannot be replaced by one that pays more: as funder we want it confirmed within a day. */
+    /** A legacy close cannot be replaced by one that pays more: as funder we want it confirmed within a day. */
     private static final int BLOCKS_PER_DAY = 144;
     /** By this part of a chosen fee we come down: each answer has to move, and for so little no child is made. */
     private static final int LEEWAY = 20;
 
     /** lnd before 0.18 names a fresh address over each connection: what was signed for the last one is void to it. */
     public Decision readdressed(Shutdown message, Link link, Context context) {
-        ShuttingDown.check(message, funded.params(), link);
+        ShuttingDown.check(message.scriptPubkey(), funded.params(), link);
         Event event = new Event.ShutdownReceived(message.scriptPubkey());
         Link anew = ShuttingDown.addressed(link);
-        return Decision.recorded(anew, event).and(new LegacyClose(funded.shutdownReceived(message.scriptPubkey()))
-                .begin(anew, context));
+        return Decision.recorded(anew, event)
+                .and(new LegacyClose(funded.shutdownReceived(message.scriptPubkey())).begin(anew, context));
     }
 
     /**
@@ -264,7 +261,6 @@ public record LegacyClose(Funded funded) {
     }
 
     private long balanceSat(boolean local) {
-        Tally last = Tally.of(funded.commitments(), View.REMOTE_SIGNED, List.of());
-        return (local ? last.toOtherMsat() : last.toHolderMsat()) / 1000;
+        return funded.finalMsat(local) / 1000;
     }
 }

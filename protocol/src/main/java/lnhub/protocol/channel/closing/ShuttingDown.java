@@ -11,6 +11,7 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.NegotiatingClose;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Update;
@@ -101,10 +102,9 @@ public final class ShuttingDown {
                 TlvStream.EMPTY));
     }
 
-    static void check(Shutdown message, ChannelParams params, Link link) {
-        Violation.check(isAcceptable(message.scriptPubkey(), params, link),
-                "the shutdown script is not an accepted form");
-        Violation.check(params.remote().upfrontShutdownScript().map(message.scriptPubkey()::equals).orElse(true),
+    static void check(Bytes script, ChannelParams params, Link link) {
+        Violation.check(isAcceptable(script, params, link), "the shutdown script is not an accepted form");
+        Violation.check(params.remote().upfrontShutdownScript().map(script::equals).orElse(true),
                 "the shutdown script is not the upfront_shutdown_script");
     }
 
@@ -118,7 +118,7 @@ public final class ShuttingDown {
     static Decision received(Live state, Link link, Shutdown message, Context context) {
         Funded funded = state.funded();
         ChannelParams params = funded.params();
-        check(message, params, link);
+        check(message.scriptPubkey(), params, link);
         Violation.check(link.received().stream().noneMatch(Update.Add.class::isInstance),
                 "shutdown while update_add_htlc is not signed");
         DecisionDraft draft = new DecisionDraft(link);
@@ -147,7 +147,8 @@ public final class ShuttingDown {
     /** Peers learn of new forms after the opening, and lnd sends old ones where its operator asks for them. */
     private static boolean isAcceptable(Bytes script, ChannelParams params, Link link) {
         boolean anySegwit = params.anySegwit() || link.features().filter(Command.PeerFeatures::anySegwit).isPresent();
-        return ShutdownScript.isAcceptable(script, anySegwit) || ShutdownScript.isOfOldKind(script);
+        return ShutdownScript.isAcceptable(script, anySegwit) || ShutdownScript.isOfOldKind(script)
+                || SimpleClose.isNegotiated(link) && ShutdownScript.isOpReturn(script);
     }
 
     /** The draft's decision, and the start of the fee negotiation when nothing is left to settle. */
@@ -186,7 +187,9 @@ public final class ShuttingDown {
     }
 
     public static Decision start(Live after, Decision before, Context context) {
-        return before.and(Decision.recorded(before.link(), new Event.NegotiationStarted()))
-                .and(new LegacyClose(after.funded()).begin(before.link(), context));
+        Link link = before.link();
+        return before.and(Decision.recorded(link, new Event.NegotiationStarted())).and(SimpleClose.isNegotiated(link)
+                ? new SimpleClose(new NegotiatingClose(after.funded())).proposeIfDue(link, context)
+                : new LegacyClose(after.funded()).begin(link, context));
     }
 }

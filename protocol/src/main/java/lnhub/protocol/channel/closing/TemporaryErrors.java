@@ -23,6 +23,12 @@ public final class TemporaryErrors {
     /** The same, followed by what the database said. */
     private static final String NO_ADDRESS = "unable to parse addr: ";
     /**
+     * With option_simple_close lnd sends an error whenever its closer fails, keeps the channel, and begins again with
+     * the next shutdown. It fails like this for a channel that is not in its graph yet, as in the first seconds.
+     */
+    private static final List<String> CLOSER_FAILED =
+            List.of("unable to disable channel: ", "unexpected protocol message");
+    /**
      * lnd has lost data, or could not write while it took our channel_reestablish, which it does for a channel at rest
      * too. In the first case its own, which comes before, has numbers that nobody can go on from, unless it has lost
      * only its last signature. Nothing else tells them apart: errors go uncounted by way of the peer's entity, and may
@@ -49,6 +55,7 @@ public final class TemporaryErrors {
      */
     static boolean contain(String text, Link link) {
         return isOneOf(TEXTS, text) || postponeShutdown(text) || text.contains(NO_ADDRESS)
+                || SimpleClose.isNegotiated(link) && CLOSER_FAILED.stream().anyMatch(text::contains)
                 || !link.wasBehind() && isOneOf(List.of(NO_RESUMPTION), text);
     }
 

@@ -1,6 +1,7 @@
 package lnhub.protocol.channel.enforcement;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import lnhub.protocol.channel.Command;
@@ -18,6 +19,8 @@ import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.FundingWitness;
 import lnhub.protocol.claims.KnownCommitments;
 import lnhub.protocol.claims.Recognition;
+import lnhub.protocol.transactions.ClosingTransaction;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
@@ -35,8 +38,19 @@ public final class FundingSpends {
     public static FundingSpend kind(Live state, ChannelSigner signer, Bytes transaction) {
         KnownCommitments known =
                 state.isWithoutCommitments() ? KnownCommitments.NONE : known(state.funded(), signer);
-        return Recognition.of(ChainClaims.channel(state.funded().commitments()), known, signer::commitmentPoint,
-                ChainTransaction.parse(transaction));
+        ChainTransaction spend = ChainTransaction.parse(transaction);
+        FundingSpend kind = Recognition.of(ChainClaims.channel(state.funded().commitments()), known,
+                signer::commitmentPoint, spend);
+        return kind instanceof FundingSpend.Unknown && ClosingTransaction.isSimpleClose(transaction)
+                && paysPeerOnlyItsBalance(state.funded(), spend) ? new FundingSpend.MutualClose() : kind;
+    }
+
+    /** With option_simple_close each version may pay the peer at another script, and only the last is recorded. */
+    private static boolean paysPeerOnlyItsBalance(Funded funded, ChainTransaction close) {
+        List<TransactionOutput> others = close.outputs().stream()
+                .filter(output -> !output.scriptPubkey().equals(funded.deliveryScript())).toList();
+        return funded.maySignClose() && close.inputs().size() == 1 && others.size() == 1
+                && others.getFirst().amountSat() <= funded.finalMsat(false) / 1000;
     }
 
     private static KnownCommitments known(Funded funded, ChannelSigner signer) {
@@ -53,7 +67,7 @@ public final class FundingSpends {
                 next, commitments.secrets(), scripts);
     }
 
-    /** Also one to an address that the peer has changed since, or that was lost: no commitment has its lock time. */
+    /** Also one to an address that the peer has changed since, or that was lost. */
     public static boolean isAgreedClose(Funded funded, Command.OutputSpentUnconfirmed seen, Context context) {
         ChainTransaction spend = ChainTransaction.parse(seen.transaction());
         if (!seen.output().equals(funded.funding().outPoint())
@@ -62,6 +76,6 @@ public final class FundingSpends {
         }
         FundingSpend kind = kind(new NegotiatingClose(funded), context.signer(), seen.transaction());
         return kind instanceof FundingSpend.MutualClose
-                || kind instanceof FundingSpend.Unknown && spend.lockTime() == 0;
+                || kind instanceof FundingSpend.Unknown && ClosingTransaction.isMutualClose(seen.transaction());
     }
 }

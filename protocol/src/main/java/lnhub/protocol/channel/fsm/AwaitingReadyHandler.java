@@ -16,6 +16,7 @@ import lnhub.protocol.channel.opening.Readiness;
 import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReady;
+import lnhub.protocol.wire.ClosingComplete;
 import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.Shutdown;
 
@@ -61,8 +62,8 @@ record AwaitingReadyHandler(AwaitingReady state) implements LiveHandler {
             // Some send their half as soon as the funding is deep, whatever they have said of the channel.
             case AnnouncementSignatures half -> Decision.none(link.keeping(half));
             case Shutdown shutdown -> EarlyShutdown.received(state, link, shutdown, context);
-            case ClosingSigned first when EarlyShutdown.canBeTaken(link) ->
-                    takeShutdownBefore(link, new Command.FromPeer(first), context);
+            case ClosingSigned _, ClosingComplete _ when EarlyShutdown.canBeTaken(link) ->
+                    takeShutdownBefore(link, new Command.FromPeer(message), context);
             default -> throw Violation.warn("unexpected message of type " + message.type() + " before channel_ready");
         };
     }

@@ -27,6 +27,8 @@ import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.channel.opening.Establishment;
 import lnhub.protocol.channel.opening.FundingSignature;
 import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.ClosingComplete;
+import lnhub.protocol.wire.ClosingSig;
 import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.ErrorMessage;
@@ -118,7 +120,7 @@ public final class Channel {
             case UpdateMessage update -> true;
             case CommitmentSigned signed -> true;
             case Shutdown shutdown -> true;
-            case ClosingSigned proposal -> true;
+            case ClosingSigned _, ClosingComplete _, ClosingSig _ -> true;
             case ChannelReestablish numbers -> true;
             default -> false;
         };

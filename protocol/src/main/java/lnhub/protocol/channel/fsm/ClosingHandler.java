@@ -13,15 +13,22 @@ import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.VolatileChainState;
 import lnhub.protocol.channel.closing.CloseCpfp;
 import lnhub.protocol.channel.closing.LegacyClose;
+import lnhub.protocol.channel.closing.SimpleClose;
 import lnhub.protocol.channel.closing.UnilateralClose;
 import lnhub.protocol.channel.enforcement.FundingSpends;
 import lnhub.protocol.channel.forwarding.Forwarding;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.ClosingComplete;
+import lnhub.protocol.wire.ClosingSig;
 import lnhub.protocol.wire.ClosingSigned;
+import lnhub.protocol.wire.Shutdown;
 
 /** Commands for a channel whose mutual close waits for a block. */
 record ClosingHandler(Closing state) implements LiveHandler {
+    private static final Effect.Outcome LOST = new Effect.Outcome.Refused(
+            "our commitment may be revoked: pay for the mutual close (bumpforceclosefee), or wait for it");
+
     @Override
     public Decision decide(Command command, Link link, Context context) {
         return switch (command) {
@@ -31,28 +38,30 @@ record ClosingHandler(Closing state) implements LiveHandler {
                         : link.seeing(new VolatileChainState.Seen(state.transaction(), context.blockHeight())));
                 watch(draft);
                 Forwarding.repeatDebts(state, draft, context);
-                yield draft.decision();
+                yield draft.decision().and(simple().tick(draft.link(), context));
             }
-            case Command.FromPeer(ChannelReestablish theirs) when state.lossProvedBy(theirs,
-                    context.signer()).isPresent() ->
-                            Reestablish.lateProof(state, link, theirs);
+            case Command.FromPeer(ChannelReestablish theirs)
+                    when state.lossProvedBy(theirs, context.signer()).isPresent() ->
+                    Reestablish.lateProof(state, link, theirs);
             // The peer may have agreed to more as well: a child of ours would pay to push that one out.
             case Command.OutputSpentUnconfirmed seen when FundingSpends.isAgreedClose(funded(), seen, context)
-                    && state.paysMore(seen.transaction()) ->
-                            Decision.recorded(
-                    link.seeing(new VolatileChainState.Seen(seen.transaction(), context.blockHeight())),
-                            new Event.ClosingAgreed(seen.transaction()));
+                    && state.paysMore(seen.transaction()) -> {
+                Link seeing = link.seeing(new VolatileChainState.Seen(seen.transaction(), context.blockHeight()));
+                yield Decision.recorded(seeing, new Event.ClosingAgreed(seen.transaction()));
+            }
+            // lnd refuses a closing_complete with an error, and keeps the channel.
+            case Command.PeerError(String text) when link.isUp() && link.closingProposals().awaitsAnswer() ->
+                    simple().warned(text, link, context);
             // It has seen the close in a block, and our chain is silent.
             case Command.PeerError error -> Decision.none(link.with(link.patience().rebuffed(context.nowMs())));
             case Command.Connected connected when link.patience().isRebuffed(context.nowMs()) -> Decision.none(link);
             case Command.NewBlock block when !UnilateralClose.isNeverFunded(state, link, block.height()) ->
                     new CloseCpfp(state).payForIt(link, context);
-            case Command.Hasten haste -> Decision.of(link.hastened(haste),
-                    CloseCpfp.inMempool(funded(), link, context).orElse(new CloseCpfp(state))
-                    .child(link.hastened(haste), context));
-            case Command.ForceClose close when state.lost() ->
-                    Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(
-                    "our commitment may be revoked: pay for the mutual close (bumpforceclosefee), or wait for it")));
+            case Command.Hasten haste -> {
+                CloseCpfp waiting = CloseCpfp.inMempool(funded(), link, context).orElse(new CloseCpfp(state));
+                yield Decision.of(link.hastened(haste), waiting.child(link.hastened(haste), context));
+            }
+            case Command.ForceClose close when state.lost() -> Decision.of(link, new Effect.Answer(LOST));
             // What was agreed may pay too little for any mempool: whichever transaction gets into a block ends it.
             case Command.ForceClose close -> UnilateralClose.forceClose(state, link, context, close.reason());
             default -> LiveHandler.super.decide(command, link, context);
@@ -69,10 +78,15 @@ record ClosingHandler(Closing state) implements LiveHandler {
 
     @Override
     public Decision decideHere(Command command, Link link, Context context) {
+        boolean isSimple = SimpleClose.isNegotiated(link);
         return switch (command) {
+            case Command.Close close when close.feeratePerKw().isPresent() -> simple().replace(close, link, context);
+            case Command.PeerWarning(String text) -> simple().warned(text, link, context);
+            case Command.FromPeer(ClosingComplete proposal) when isSimple -> simple().received(proposal, link, context);
+            case Command.FromPeer(ClosingSig answer) when isSimple -> simple().received(answer, link, context);
+            case Command.FromPeer(Shutdown again) when isSimple -> simple().received(again, link, context);
             // A peer that missed our last closing_signed negotiates again: the same fee ends it for both.
-            case Command.FromPeer message when message.message() instanceof ClosingSigned again ->
-                    new LegacyClose(funded()).repeat(again, link, context);
+            case Command.FromPeer(ClosingSigned again) -> new LegacyClose(funded()).repeat(again, link, context);
             case Command.FromPeer message -> Decision.none(link);
             default -> ignore(command, link);
         };
@@ -84,8 +98,16 @@ record ClosingHandler(Closing state) implements LiveHandler {
         effects.forEach(draft::effect);
         watch(draft);
         Forwarding.repeatDebts(state, draft, context);
+        if (SimpleClose.isNegotiated(link)) {
+            // What is due is proposed after the peer's shutdown, which has its latest script.
+            return draft.decision();
+        }
         // The peer may have missed our last closing_signed, and a fundee waits for the funder to speak.
         return draft.decision().and(
                 new LegacyClose(funded()).again(ChainTransaction.parse(state.transaction()), draft.link(), context));
+    }
+
+    private SimpleClose simple() {
+        return new SimpleClose(state);
     }
 }

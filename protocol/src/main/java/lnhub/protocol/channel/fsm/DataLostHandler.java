@@ -18,6 +18,7 @@ import lnhub.protocol.channel.enforcement.FundingSpends;
 import lnhub.protocol.channel.forwarding.Forwarding;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelReady;
 import lnhub.protocol.wire.ChannelReestablish;
@@ -46,14 +47,15 @@ record DataLostHandler(DataLost state) implements LiveHandler {
         return decision;
     }
 
-    /** A mutual close, whose lock time no commitment has (BOLT 3), or what the peer could publish at any time. */
+    /** A mutual close, or what the peer could publish at any time. */
     private static boolean isHarmless(Live state, Bytes seen, Context context) {
         ChainTransaction spend = ChainTransaction.parse(seen);
         if (!FundingSpends.spendsOurs(state.funded().funding(), spend)) {
             return false;
         }
         FundingSpend kind = FundingSpends.kind(state, context.signer(), seen);
-        return spend.lockTime() == 0 || kind instanceof FundingSpend.Peers || kind instanceof FundingSpend.PeersFuture;
+        return ClosingTransaction.isMutualClose(seen) || kind instanceof FundingSpend.Peers
+                || kind instanceof FundingSpend.PeersFuture;
     }
 
     @Override

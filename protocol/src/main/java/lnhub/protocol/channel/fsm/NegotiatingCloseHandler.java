@@ -11,12 +11,15 @@ import lnhub.protocol.channel.NegotiatingClose;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.closing.LegacyClose;
 import lnhub.protocol.channel.closing.ShuttingDown;
+import lnhub.protocol.channel.closing.SimpleClose;
 import lnhub.protocol.channel.enforcement.FundingSpends;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelReady;
 import lnhub.protocol.wire.ChannelTlvs;
+import lnhub.protocol.wire.ClosingComplete;
+import lnhub.protocol.wire.ClosingSig;
 import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.RevokeAndAck;
@@ -50,26 +53,29 @@ record NegotiatingCloseHandler(NegotiatingClose state) implements LiveHandler {
 
     @Override
     public Decision decideHere(Command command, Link link, Context context) {
+        boolean isSimple = SimpleClose.isNegotiated(link);
         return switch (command) {
+            case Command.Close close when close.feeratePerKw().isPresent() -> simple().replace(close, link, context);
             case Command.Close close -> ShuttingDown.close(state, close, link);
-            case Command.PeerWarning warning ->
-                    legacy().begin(link.with(link.closingFees().refused(warning.text(), context.blockHeight())),
-                    context);
-            case Command.FromPeer message when message.message() instanceof ClosingSigned signed ->
-                    legacy().received(signed, link, context);
-            case Command.FromPeer message when maySettleFeerate() && (message.message() instanceof UpdateFee
-                    || message.message() instanceof CommitmentSigned || message.message() instanceof RevokeAndAck) ->
-                            new NormalHandler(new Normal(funded())).decideHere(command, link, context);
-            case Command.FromPeer message when message.message() instanceof Shutdown again
-                    && !funded().remoteShutdown().orElseThrow().equals(again.scriptPubkey()) ->
-                            legacy().readdressed(again, link, context);
-            case Command.FromPeer message when message.message() instanceof Shutdown -> legacy().begin(link, context);
+            case Command.PeerWarning(String text) when isSimple -> simple().warned(text, link, context);
+            case Command.PeerWarning(String text) ->
+                    legacy().begin(link.with(link.closingFees().refused(text, context.blockHeight())), context);
+            case Command.FromPeer(ClosingComplete proposal) when isSimple -> simple().received(proposal, link, context);
+            case Command.FromPeer(ClosingSig answer) when isSimple -> simple().received(answer, link, context);
+            // Also with option_simple_close: a peer may stay in a legacy negotiation that it has begun.
+            case Command.FromPeer(ClosingSigned signed) -> legacy().received(signed, link, context);
+            case Command.FromPeer(UpdateFee _), Command.FromPeer(CommitmentSigned _), Command.FromPeer(RevokeAndAck _)
+                    when maySettleFeerate() ->
+                    new NormalHandler(new Normal(funded())).decideHere(command, link, context);
+            case Command.FromPeer(Shutdown again) when isSimple -> simple().received(again, link, context);
+            case Command.FromPeer(Shutdown again) ->
+                    funded().remoteShutdown().orElseThrow().equals(again.scriptPubkey())
+                            ? legacy().begin(link, context) : legacy().readdressed(again, link, context);
             // LDK repeats it behind its shutdown, and then a fee rate that it had signed.
             case Command.FromPeer(ChannelReady ready) when !funded().remoteReady() -> Decision.recorded(link,
                     new Event.ChannelReadyReceived(ready.secondPerCommitmentPoint(), ChannelTlvs.alias(ready.tlvs())));
             // Sent again after a reconnection where no commitment followed the first; or too late.
-            case Command.FromPeer message when message.message() instanceof ChannelReady
-                    || message.message() instanceof AnnouncementSignatures -> Decision.none(link);
+            case Command.FromPeer(ChannelReady _), Command.FromPeer(AnnouncementSignatures _) -> Decision.none(link);
             default -> ignore(command, link);
         };
     }
@@ -90,7 +96,11 @@ record NegotiatingCloseHandler(NegotiatingClose state) implements LiveHandler {
         if (link.phase() == Link.Phase.DOWN && link.wasBehind() || link.phase() == Link.Phase.TROUBLED) {
             return CommitmentDance.waited(new Normal(funded()), link, context);
         }
-        return legacy().tick(link, context);
+        return SimpleClose.isNegotiated(link) ? simple().tick(link, context) : legacy().tick(link, context);
+    }
+
+    private SimpleClose simple() {
+        return new SimpleClose(state);
     }
 
     private LegacyClose legacy() {

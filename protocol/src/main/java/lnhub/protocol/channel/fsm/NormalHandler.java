@@ -13,7 +13,6 @@ import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.NegotiatingClose;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.closing.EarlyShutdown;
-import lnhub.protocol.channel.closing.LegacyClose;
 import lnhub.protocol.channel.closing.ShuttingDown;
 import lnhub.protocol.channel.closing.UnilateralClose;
 import lnhub.protocol.channel.commitment.Commitments;
@@ -32,6 +31,8 @@ import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReady;
 import lnhub.protocol.wire.ChannelTlvs;
+import lnhub.protocol.wire.ClosingComplete;
+import lnhub.protocol.wire.ClosingSig;
 import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.RevokeAndAck;
@@ -128,15 +129,23 @@ record NormalHandler(Normal state) implements LiveHandler {
                     CommitmentDance.commitmentSigned(state, link, signed, context), context);
             case RevokeAndAck revoke -> CommitmentDance.revokeAndAck(state, link, revoke, context);
             case Shutdown shutdown -> EarlyShutdown.received(state, link, shutdown, context);
-            case ClosingSigned first when EarlyShutdown.canBeTaken(link) ->
-                    takeShutdownBefore(link, new Command.FromPeer(first), context);
-            case ClosingSigned early when !funded().params().funder() && ShuttingDown.hasNoHtlcsLeft(funded(), link) ->
-                    ShuttingDown.start(state, Decision.none(link), context).and(
-                            new LegacyClose(funded()).received(early, link, context));
+            case ClosingSigned _, ClosingComplete _ when EarlyShutdown.canBeTaken(link) ->
+                    takeShutdownBefore(link, new Command.FromPeer(message), context);
+            case ClosingSigned _ when !funded().params().funder() && ShuttingDown.hasNoHtlcsLeft(funded(), link) ->
+                    negotiateEarly(message, link, context);
+            case ClosingComplete _, ClosingSig _ when ShuttingDown.hasNoHtlcsLeft(funded(), link) ->
+                    negotiateEarly(message, link, context);
             case AnnouncementSignatures half -> Announcing.received(state, link, half, context);
             case ChannelReady again -> Decision.none(link);
             default -> throw Violation.warn("unexpected message of type " + message.type());
         };
+    }
+
+    /** The peer does not wait for a fee rate to be settled, see {@link ShuttingDown#hasNoHtlcsLeft}. */
+    private Decision negotiateEarly(ChannelMessage message, Link link, Context context) {
+        Decision started = ShuttingDown.start(state, Decision.none(link), context);
+        return started.and(new NegotiatingCloseHandler(new NegotiatingClose(funded()))
+                .decideHere(new Command.FromPeer(message), started.link(), context));
     }
 
     @Override

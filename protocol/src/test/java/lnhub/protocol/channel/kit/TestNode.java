@@ -45,6 +45,8 @@ public final class TestNode {
     /** With blinded paths and hold times. */
     public static final Command.PeerFeatures ALL_FEATURES = new Command.PeerFeatures(true, true, true, true,
             Features.of(Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA));
+    public static final Command.PeerFeatures SIMPLE_CLOSE = new Command.PeerFeatures(true, true, true, true,
+            ALL_FEATURES.others().or(Features.of(Features.SIMPLE_CLOSE)));
 
     /** A mnemonic is stretched by 2,048 rounds of PBKDF2: once per node is enough. */
     private static final Map<Integer, NodeSeed> SEEDS = new ConcurrentHashMap<>();

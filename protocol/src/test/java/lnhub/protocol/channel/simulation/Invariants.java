@@ -34,6 +34,8 @@ import lnhub.protocol.transactions.CommitmentNumber;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ClosingComplete;
+import lnhub.protocol.wire.ClosingSig;
 import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.ErrorMessage;
@@ -231,6 +233,10 @@ public final class Invariants {
             case RevokeAndAck revoke -> revoked(journal, revoke);
             case ClosingSigned closing -> check(closingFees(journal.ref).contains(closing.feeSat())
                     || journal.has(Event.ClosingAgreed.class), "durable before binding", journal, message);
+            case ClosingComplete closing -> check(closingFees(journal.ref).contains(closing.feeSat()),
+                    "durable before binding", journal, message);
+            case ClosingSig closing -> check(closingFees(journal.ref).contains(closing.feeSat()),
+                    "durable before binding", journal, message);
             case UpdateFailHtlc fail -> failedOnlyWhenDead(journal.ref, fail.id(),
                     new Settlement.Failed(fail.reason()));
             case UpdateFailMalformedHtlc fail -> failedOnlyWhenDead(journal.ref, fail.id(),

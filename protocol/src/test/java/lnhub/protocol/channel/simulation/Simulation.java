@@ -45,7 +45,7 @@ class Simulation {
     private final Postman postman;
     int paymentsLeft;
     private int blocksLeft = 4;
-    private final boolean closes;
+    private final Closes closes;
     /** How often, in a thousand, a process dies with a command, before or after it is durable. */
     private final int deathsPerMille;
     boolean calm;
@@ -55,7 +55,7 @@ class Simulation {
         this.fault = fault;
         this.topology = Topology.random(schedule);
         this.paymentsLeft = 2 + schedule.below(7);
-        this.closes = schedule.percent(25);
+        this.closes = new Closes(schedule);
         this.postman = new Postman(this, schedule.percent(40));
         this.deathsPerMille = DEATHS_PER_MILLE[schedule.below(DEATHS_PER_MILLE.length)];
         this.invariants = new Invariants(this::preimage, 20);
@@ -149,7 +149,7 @@ class Simulation {
             case 5 -> handle(node, entity, new Command.ChangeFeerate(FEERATES[schedule.below(FEERATES.length)]));
             case 6 -> rarely(50, this::block);
             case 7, 8 -> rarely(sleepers.isEmpty() ? 0 : 100, sleepers::wakeAny);
-            default -> rarely(closes ? 30 : 0, () -> handle(node, entity, new Command.Close()));
+            default -> rarely(closes.percent(), () -> handle(node, entity, closes.order(entity.state)));
         }
     }
 
@@ -214,7 +214,7 @@ class Simulation {
     void plug(Cable cable) {
         schedule.trace(() -> cable + " connects");
         cable.up = true;
-        tellBoth(cable, new Command.Connected(TestNode.ALL_FEATURES), 100);
+        tellBoth(cable, new Command.Connected(closes.features()), 100);
     }
 
     /** The connection breaks; not everybody notices before the next one. */

@@ -1,0 +1,146 @@
+package lnhub.protocol.channel.closing;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import lnhub.protocol.channel.Closing;
+import lnhub.protocol.channel.Context;
+import lnhub.protocol.channel.Funded;
+import lnhub.protocol.channel.commitment.Funding;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.ClaimTransaction;
+import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.transactions.ClosingTransaction;
+import lnhub.protocol.transactions.ShutdownScript;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wire.ClosingComplete;
+import lnhub.protocol.wire.ClosingOutputs;
+import lnhub.protocol.wire.TlvStream;
+
+/**
+ * The transactions and fees of a close with option_simple_close (BOLT 3, "Closing Transaction"). Fees are the
+ * fee_satoshis of a version of ours.
+ */
+record SimpleCloseTerms(Funded funded) {
+    /** @param weClose whether the proposal is ours */
+    ClosingTransaction transaction(ClosingComplete proposal, ClosingOutputs outputs, boolean weClose) {
+        Optional<TransactionOutput> closer = outputs == ClosingOutputs.CLOSEE_ONLY ? Optional.empty()
+                : Optional.of(output(balanceSat(weClose) - proposal.feeSat(), proposal.closerScript()));
+        Optional<TransactionOutput> closee = outputs == ClosingOutputs.CLOSER_ONLY ? Optional.empty()
+                : Optional.of(output(balanceSat(!weClose), proposal.closeeScript()));
+        Funding funding = funded.funding();
+        return ClosingTransaction.simple(funding.outPoint(), funding.capacitySat(), funding.localKey(),
+                funding.remoteKey(), weClose ? closer : closee, weClose ? closee : closer, proposal.lockTime());
+    }
+
+    private static TransactionOutput output(long amountSat, Bytes script) {
+        return new TransactionOutput(ShutdownScript.isOpReturn(script) ? 0 : amountSat, script);
+    }
+
+    /**
+     * Our closing_complete, signed.
+     *
+     * <p>A peer can relay all that we say to another channel of ours, which then has the other funding key. If both
+     * signed one transaction, each taking the same output for its own, the other output would be the peer's. So the two
+     * never propose the same: a funder's lock time is even and a fundee's odd. And neither can sign the other's
+     * proposal as closee, unless the closer is left exactly the closee's balance.
+     *
+     * @param wantedSat at most {@code mostSat}
+     */
+    ClosingComplete proposal(long wantedSat, long mostSat, Context context) {
+        boolean halves = balanceSat(true) - wantedSat == balanceSat(false);
+        long feeSat = !halves ? wantedSat : wantedSat < mostSat ? wantedSat + 1 : wantedSat - 1;
+        int parity = funded.params().funder() ? 0 : 1;
+        int lockTime = Math.max(parity, context.blockHeight() - (context.blockHeight() + parity) % 2);
+        ClosingComplete unsigned = new ClosingComplete(funded.params().channelId(), script(true), script(false), feeSat,
+                lockTime, TlvStream.EMPTY);
+        Map<ClosingOutputs, Signature> signatures = offered(feeSat).stream().collect(Collectors.toMap(
+                outputs -> outputs, outputs -> context.signer().signClosing(transaction(unsigned, outputs, true))));
+        return new ClosingComplete(unsigned.channelId(), script(true), script(false), feeSat, lockTime,
+                ClosingOutputs.tlvs(signatures));
+    }
+
+    /** What we sign as closer: only the side with the lesser balance may lose its output (BOLT 2). */
+    private List<ClosingOutputs> offered(long feeSat) {
+        if (isDust(false)) {
+            return List.of(ClosingOutputs.CLOSER_ONLY);
+        }
+        if (!isLesser()) {
+            return List.of(ClosingOutputs.BOTH, ClosingOutputs.CLOSER_ONLY);
+        }
+        return List.of(balanceSat(true) - feeSat < leastOutputSat() ? ClosingOutputs.CLOSEE_ONLY : ClosingOutputs.BOTH);
+    }
+
+    /** What we sign as closee: our output is left out only if it is dust (BOLT 2). */
+    ClosingOutputs selected(ClosingComplete proposal) {
+        if (isDust(true)) {
+            return ClosingOutputs.CLOSER_ONLY;
+        }
+        return ClosingOutputs.BOTH.signatureIn(proposal.tlvs()).isPresent() ? ClosingOutputs.BOTH
+                : ClosingOutputs.CLOSEE_ONLY;
+    }
+
+    /** Rounded up, so that a rate that the mempool asks for is met. */
+    long feeSat(long feeratePerKw) {
+        return Math.ceilDiv(weight() * feeratePerKw, 1000);
+    }
+
+    /** The least whole rate, in satoshi per virtual byte, at which a version of ours pays this fee. */
+    long satPerVbyte(long feeSat) {
+        return Math.ceilDiv(4 * feeSat, weight());
+    }
+
+    /** The least that replaces this close: more by the relay fee of its own size, and a higher rate (BIP 125). */
+    long replacingSat(Closing state) {
+        ChainTransaction close = ChainTransaction.parse(state.transaction());
+        long paidSat = state.feeSat(close);
+        int closeWeight = ClosingTransaction.weight(
+                close.outputs().stream().map(TransactionOutput::scriptPubkey).toArray(Bytes[]::new));
+        long leastSat = Math.max(paidSat + feeSat(ClaimTransaction.INCREMENTAL_FEERATE_PER_KW),
+                paidSat * weight() / closeWeight + 1);
+        // Whatever no output gets is fee too.
+        boolean paysPeer = !isDust(false) && !ShutdownScript.isOpReturn(script(false));
+        long unpaidSat = funded.funding().capacitySat() - balanceSat(true) - (paysPeer ? balanceSat(false) : 0);
+        return Math.max(0, leastSat - unpaidSat);
+    }
+
+    /** What our balance can pay. */
+    long affordableSat() {
+        return Math.max(0, balanceSat(true) - (isLesser() && !isDust(false) ? 0 : leastOutputSat()));
+    }
+
+    /** The same within the operator's limit. */
+    long mostSat() {
+        OptionalInt limit = funded.highestClosingPerKw();
+        return limit.isEmpty() ? affordableSat() : Math.min(affordableSat(), feeSat(limit.getAsInt()));
+    }
+
+    long balanceSat(boolean local) {
+        return funded.finalMsat(local) / 1000;
+    }
+
+    private int weight() {
+        return isDust(false) ? ClosingTransaction.weight(script(true))
+                : ClosingTransaction.weight(script(true), script(false));
+    }
+
+    /** lnd leaves out what is below our dust_limit_satoshis, whatever we have signed. */
+    private long leastOutputSat() {
+        return Math.max(ShutdownScript.dustThresholdSat(script(true)), funded.params().local().dustLimitSat());
+    }
+
+    private boolean isLesser() {
+        return funded.finalMsat(true) < funded.finalMsat(false);
+    }
+
+    private boolean isDust(boolean local) {
+        return balanceSat(local) < ShutdownScript.dustThresholdSat(script(local));
+    }
+
+    private Bytes script(boolean local) {
+        return (local ? funded.localShutdown() : funded.remoteShutdown()).orElseThrow();
+    }
+}
