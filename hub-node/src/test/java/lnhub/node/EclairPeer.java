@@ -155,6 +155,12 @@ final class EclairPeer implements LivePeer {
     }
 
     @Override
+    public void closeAt(PublicKey node, String funding, int satPerVbyte) {
+        call("close", "channelId", find(node, funding).orElseThrow().path("channelId").asText(),
+                "preferredFeerateSatByte", Integer.toString(satPerVbyte));
+    }
+
+    @Override
     public void forceClose(PublicKey node, String funding) {
         order("forceclose", node, funding);
     }

@@ -15,6 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The regtest bitcoind that all the nodes follow: mines, and pays from a wallet of the test's own in it. */
 final class LiveChain implements AutoCloseable {
@@ -80,6 +82,14 @@ final class LiveChain implements AutoCloseable {
         int colon = outPoint.indexOf(':');
         return !call("gettxout", outPoint.substring(0, colon), Integer.valueOf(outPoint.substring(colon + 1)), true)
                 .isNull();
+    }
+
+    /** The txid of the transaction in the mempool that spends the output. @param outPoint txid:index */
+    Optional<String> spenderInMempool(String outPoint) {
+        String[] parts = outPoint.split(":");
+        return Optional.ofNullable(call("gettxspendingprevout",
+                List.of(Map.of("txid", parts[0], "vout", Integer.valueOf(parts[1])))).path(0).get("spendingtxid"))
+                .map(JsonNode::asText);
     }
 
     private JsonNode wallet(String method, Object... parameters) {

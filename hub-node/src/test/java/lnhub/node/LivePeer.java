@@ -3,6 +3,7 @@ package lnhub.node;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Assumptions;
 import lnhub.protocol.crypto.PublicKey;
 import org.junit.jupiter.api.Assumptions;
 
@@ -56,6 +57,11 @@ interface LivePeer extends Purse, AutoCloseable {
     Optional<PeerChannel> channel(PublicKey node, String funding);
 
     void close(PublicKey node, String funding);
+
+    /** With option_simple_close this replaces a close that waits for a block. */
+    default void closeAt(PublicKey node, String funding, int satPerVbyte) {
+        Assumptions.abort(version() + " cannot replace a close");
+    }
 
     void forceClose(PublicKey node, String funding);
 

@@ -120,6 +120,11 @@ final class LndPeer implements LivePeer {
     }
 
     @Override
+    public void closeAt(PublicKey node, String funding, int satPerVbyte) {
+        delete(path(funding) + "?sat_per_vbyte=" + satPerVbyte);
+    }
+
+    @Override
     public void forceClose(PublicKey node, String funding) {
         delete(path(funding) + FORCE);
     }

@@ -260,7 +260,8 @@ class OperatorInputsIT {
             assertThat(closed.path("close_initiator").asText()).isEqualTo(initiator);
             assertThat(closed.path("chain_hash").asText()).isEqualTo(Networks.REGTEST.chainHash().reversed().toHex());
         });
-        assertThat(bob.ask("closedchannels").at("/channels/0/settled_balance").asLong()).isEqualTo(shareSat);
+        // With option_simple_close the side that asks pays: 169 virtual bytes at 10 sat.
+        assertThat(bob.ask("closedchannels").at("/channels/0/settled_balance").asLong()).isEqualTo(shareSat - 1_690);
         assertThat(bob.ask("walletbalance").path("total_balance").asLong()).isEqualTo(walletSat);
         awaitLine(point, "is closed: closed together");
         assertThat(lines).noneMatch(line -> line.contains("the database does not know"));

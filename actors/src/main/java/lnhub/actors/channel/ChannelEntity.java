@@ -27,12 +27,9 @@ import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.wakeup.WakingOrder;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
-import lnhub.protocol.channel.fsm.Barrier;
-import lnhub.protocol.channel.fsm.Channel;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Command;
-import lnhub.protocol.channel.forwarding.CommitmentFeerate;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Event;
@@ -41,8 +38,12 @@ import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.commitment.ChannelSigner;
+import lnhub.protocol.channel.forwarding.CommitmentFeerate;
+import lnhub.protocol.channel.fsm.Barrier;
+import lnhub.protocol.channel.fsm.Channel;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.CommitmentSigned;
+import lnhub.protocol.wire.Features;
 
 /**
  * One channel. The journal's primary key makes it the only writer of its events: when an append fails the entity says
@@ -252,6 +253,10 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     private Effect<Event.Recorded, ChannelState> use(ChannelState state, ChannelCommand.PeerConnected connected) {
         peer.connection().filter(old -> !old.equals(connected.connection())).ifPresent(context::unwatch);
         peer.connected(connected.connection());
+        // Only a process that knows of the commit offers it, and this one may not have heard yet.
+        if (connected.features().others().supports(Features.SIMPLE_CLOSE)) {
+            AkkaKryoSerializer.registry(context.getSystem()).clusterVersion().committed(2);
+        }
         return decide(state, new Command.Connected(connected.features()));
     }
 

@@ -38,13 +38,15 @@ import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.NegotiatingClose;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.Features;
 
 /**
- * Closes one channel, or joins in when it is being closed already, and tells how that goes on until the transaction
- * that ends it is buried. It is gone when the node stops; the closing is not.
+ * Closes one channel, replaces its close, or joins in when it is being closed already, and tells how that goes on until
+ * the transaction that ends it is buried. It is gone when the node stops; the closing is not.
  */
 public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     /** Longer than a channel takes to come back in another process. */
@@ -76,6 +78,10 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     private record Untold(Bytes32 txid) implements Message {
     }
 
+    /** @param inMempool what spends the funding output there; empty also if that is not known */
+    private record Checked(Bytes32 replacement, Optional<Bytes32> inMempool) implements Message {
+    }
+
     private record Look() implements Message {
     }
 
@@ -93,6 +99,10 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     private Optional<Bytes32> latest = Optional.empty();
     /** Then the channel itself tells of its transaction, once the chain has it; its state has it before. */
     private boolean asked;
+    /** The close that the caller wants replaced. It is not told: clients take the first txid for the new one. */
+    private Optional<Bytes32> replaced = Optional.empty();
+    /** From then on a refusal is about a later proposal, which this caller has not asked for. */
+    private boolean answered;
 
     public static Behavior<Message> create(ApiServices services, CloseChannel request, Updates<CloseUpdate> updates) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
@@ -171,8 +181,12 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         if (request.noWait()) {
             feed.next(new CloseUpdate.Begun(Balances.of((Live) channel.state()).htlcs().size()));
         }
-        pending(ClosingTransactions.known(now));
-        asked = !(now instanceof Live live) || isWanted(request, live)
+        if (isReplacement(services, request, now)) {
+            replaced = ClosingTransactions.known(now);
+        } else {
+            pending(ClosingTransactions.known(now));
+        }
+        asked = !(now instanceof Live live) || isWanted(request, live) || isReplacement(services, request, now)
                 || hasOtherLimit(request, live) && mayChangeLimit(live);
         if (isUntouched(now)) {
             timers.startSingleTimer(new TooLate(), BEGUN_WITHIN);
@@ -193,6 +207,9 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     private boolean isUntouched(ChannelState state) {
         if (!(state instanceof Live live)) {
             return false;
+        }
+        if (isReplacement(services, request, live)) {
+            return !answered && !request.feeratePerKw().equals(live.funded().chosenClosingPerKw());
         }
         boolean open = live instanceof Normal || live instanceof AwaitingReady;
         return request.force() ? open || live instanceof NegotiatingClose || live instanceof Closing
@@ -218,6 +235,13 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         };
     }
 
+    /** Only the channel knows whether its peer has option_simple_close too. */
+    private static boolean isReplacement(ApiServices services, CloseChannel request, ChannelState state) {
+        return !request.force() && request.feeratePerKw().isPresent()
+                && (state instanceof Closing || state instanceof NegotiatingClose)
+                && services.facts().features().supports(Features.SIMPLE_CLOSE);
+    }
+
     private static boolean hasOtherLimit(CloseChannel request, Live state) {
         return request.highestPerKw().isPresent()
                 && !request.highestPerKw().equals(state.funded().highestClosingPerKw());
@@ -237,9 +261,11 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             ChosenFeerate.checkLimit(request.highestPerKw(), services.chain().view());
         }
         boolean tooLate = hasOtherLimit(request, state) && !mayChangeLimit(state);
-        if ((request.feeratePerKw().isPresent() || tooLate) && !isWanted(request, state)) {
-            throw Refusals.precondition("the channel is being closed already, and a fee rate can only be chosen when "
-                    + "that begins: leave it out to hear how the closing goes on");
+        if ((request.feeratePerKw().isPresent() || tooLate) && !isWanted(request, state)
+                && !isReplacement(services, request, state)) {
+            throw Refusals.precondition("the channel is being closed already, and its fee can be raised only by naming "
+                    + "a fee rate for a cooperative close with option_simple_close that has no HTLCs left and is not "
+                    + "confirmed: leave rate and limit out to hear how the closing goes on");
         }
         deliveryScript(services, request).ifPresent(script -> {
             Refusals.check(!request.force(), "a commitment transaction pays to the node's wallet");
@@ -277,6 +303,7 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             case Look again when !searched && !searching -> search();
             case Look needless -> { }
             case Untold untold -> pending(latest.filter(untold.txid()::equals));
+            case Checked checked -> checked(checked);
             case TooLate needless when isTouchedHere() -> { }
             case TooLate late -> feed.failed(new Refused(Refused.Code.DEADLINE_EXCEEDED, "the channel has not begun to "
                     + "close as asked, as far as is known: it may have restarted just then, so look at it and ask "
@@ -295,7 +322,7 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         if (inChain || !asked) {
             pending(latest);
         } else {
-            latest.filter(txid -> !published.contains(txid)).map(Untold::new)
+            latest.filter(txid -> !published.contains(txid) && !latest.equals(replaced)).map(Untold::new)
                     .filter(untold -> !timers.isTimerActive(untold))
                     .ifPresent(untold -> timers.startSingleTimer(untold, TOLD_WITHIN));
         }
@@ -303,16 +330,41 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
 
     private void told(Effect.Outcome outcome) {
         switch (outcome) {
-            case Effect.Outcome.ClosePublished closing -> {
+            case Effect.Outcome.ClosePublished(Bytes32 txid) when replaced.equals(Optional.of(txid)) -> { }
+            case Effect.Outcome.ClosePublished(Bytes32 txid) -> {
                 timers.cancel(new TooLate());
-                pending(Optional.of(closing.txid()));
+                if (replaced.isPresent() && !answered) {
+                    checkMempool(txid);
+                } else {
+                    pending(Optional.of(txid));
+                }
+                answered = true;
             }
+            case Effect.Outcome.Refused later when answered -> { }
             case Effect.Outcome.Refused refused -> feed.failed(Refusals.precondition(refused.reason()));
             case Effect.Outcome.FundingPublished opening -> { }
             case Effect.Outcome.Ready opening -> { }
             case Effect.Outcome.FundingWanted opening -> { }
             case Effect.Outcome.Agreed opening -> { }
             case Effect.Outcome.Uncertain opening -> { }
+        }
+    }
+
+    /** A replacement must also pay for the children of what it replaces (BIP 125), which the channel does not know. */
+    private void checkMempool(Bytes32 replacement) {
+        getContext().pipeToSelf(services.chain().blocks().unconfirmedSpends(Set.of(request.channelPoint())),
+                (spends, failure) -> new Checked(replacement,
+                        failure == null ? spends.stream().map(ChainTransaction::txid).findAny() : Optional.empty()));
+    }
+
+    private void checked(Checked checked) {
+        Bytes32 kept = checked.inMempool().orElse(checked.replacement());
+        if (kept.equals(checked.replacement()) || latest.equals(Optional.of(kept)) && !latest.equals(replaced)) {
+            pending(Optional.of(kept));
+        } else {
+            feed.failed(Refusals.precondition("the peer has signed the replacement " + checked.replacement().reversed()
+                    + ", but the mempool keeps " + kept.reversed() + ", most likely because a child pays for that: ask"
+                    + " again with a higher fee rate, or add to the child with bumpforceclosefee"));
         }
     }
 

@@ -23,7 +23,10 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReestablish;
+import lnhub.protocol.wire.ClosingComplete;
+import lnhub.protocol.wire.ClosingSig;
 import lnhub.protocol.wire.ErrorMessage;
+import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.GossipMessage;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.Message;
@@ -185,6 +188,10 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             }
             case GossipMessage gossip -> services.gossip().tell(
                     new GossipCommand.FromPeer(getContext().getSelf(), peer.nodeId(), gossip));
+            // Before the commit no other process could read them: they are what unknown types are (BOLT 1).
+            case ClosingComplete _ when !services.features().supports(Features.SIMPLE_CLOSE) ->
+                    refuse("closing_complete without option_simple_close");
+            case ClosingSig _ when !services.features().supports(Features.SIMPLE_CLOSE) -> { }
             case ChannelMessage channel -> forChannels(channel);
             case OnionMessage relayed -> { }
             case UnknownMessage unknown -> services.connections().heard(peer, unknown);

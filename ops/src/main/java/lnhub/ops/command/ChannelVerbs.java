@@ -242,7 +242,8 @@ final class ChannelVerbs {
         }
     }
 
-    @Command(name = "closechannel", description = "Close a channel, by agreement or by force.")
+    @Command(name = "closechannel", description = "Close a channel, by agreement or by force, or raise the fee of a"
+            + " close.")
     static final class CloseChannel extends Verb {
         @Parameters(arity = "0..1", index = "0", paramLabel = "FUNDING_TXID")
         private String fundingTxid;
@@ -258,7 +259,8 @@ final class ChannelVerbs {
         private boolean force;
         @Option(names = "--block", description = "wait until the closing transaction is confirmed")
         private boolean block;
-        @Option(names = "--sat_per_vbyte", description = "fee rate of the closing transaction, if we opened it")
+        @Option(names = "--sat_per_vbyte",
+                description = "fee rate of the close, where we pay; a higher one replaces it")
         private long satPerVbyte;
         @Option(names = "--conf_target", paramLabel = "BLOCKS", description = "within which it should confirm")
         private int confTarget;
