@@ -91,6 +91,7 @@ record PageStories(NetworkApi network, FeeApi fees, List<Channel> channels, int 
             Map<ShortChannelId, String> names) {
         var message = PageChannelStory.newBuilder().setChannel(PageMessages.channel(channel, earned, names))
                 .setChannelPoint(Messages.outPoint(channel.channelPoint()))
+                .setCommitmentType(ChannelMessages.commitmentType(channel.format()).name())
                 .setOpenedHeight(channel.shortChannelId().map(ShortChannelId::blockHeight).orElse(0))
                 .setSent(channel.sentMsat() / 1000).setReceived(channel.receivedMsat() / 1000)
                 .setBrought(earned.days().stream().flatMap(day -> day.flows().stream()).filter(flow -> flow.incoming()

@@ -113,6 +113,7 @@ class PageServiceTest {
             assertThat(channel.path("ours").path("base_msat").asLong()).isEqualTo(1_000);
             assertThat(channel.path("theirs").isNull()).isTrue();
             assertThat(channel.path("connected_percent").asInt()).isEqualTo(88);
+            assertThat(channel.path("commitment_type").asText()).isEqualTo("ANCHORS");
             assertThat(story.path("refusals").path(0).path("why").asText()).contains("no such invoice");
             assertThat(story.path("refusals").path(0).path("amount").asLong()).isEqualTo(70);
         }

@@ -9,6 +9,7 @@ function facts(story, height) {
   const {channel} = story;
   const rows = [['Channel id', `${scid(channel.chan_id)} \u00b7 ${channel.chan_id}`],
     ['Channel point', story.channel_point], ['Capacity', `${number(channel.capacity)} sat`],
+    ['Type', story.commitment_type],
     ['We ask', asks(story.ours)], ['The peer asks', asks(story.theirs)],
     ['Sent in all', `${number(story.sent)} sat`],
     ['Received in all', `${number(story.received)} sat`],
