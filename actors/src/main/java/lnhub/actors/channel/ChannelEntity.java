@@ -253,8 +253,9 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     private Effect<Event.Recorded, ChannelState> use(ChannelState state, ChannelCommand.PeerConnected connected) {
         peer.connection().filter(old -> !old.equals(connected.connection())).ifPresent(context::unwatch);
         peer.connected(connected.connection());
-        // Only a process that knows of the commit offers it, and this one may not have heard yet.
-        if (connected.features().others().supports(Features.SIMPLE_CLOSE)) {
+        // Only a process that knows of the commit offers these, and this one may not have heard yet.
+        Features negotiated = connected.features().others();
+        if (negotiated.supports(Features.SIMPLE_CLOSE) || negotiated.supports(Features.ZERO_FEE_COMMITMENTS)) {
             AkkaKryoSerializer.registry(context.getSystem()).clusterVersion().committed(2);
         }
         return decide(state, new Command.Connected(connected.features()));

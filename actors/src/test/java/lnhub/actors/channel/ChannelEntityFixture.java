@@ -38,6 +38,7 @@ import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.rpc.FakeWallet;
 import lnhub.actors.rpc.TestStates;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
@@ -111,9 +112,13 @@ public abstract class ChannelEntityFixture {
         return ConfigFactory.empty();
     }
 
+    ClusterVersion clusterVersion() {
+        return ClusterVersion.latest();
+    }
+
     @BeforeEach
     void startSystem() throws Exception {
-        system = TestClusters.ofOne(database());
+        system = TestClusters.ofOne(database(), clusterVersion());
         kit = ActorTestKit.create(system);
         chain = kit.createTestProbe();
         passivated = kit.createTestProbe();

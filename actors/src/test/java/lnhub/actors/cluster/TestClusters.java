@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
+import lnhub.persistence.kryo.ClusterVersion;
 
 /** Clusters of actor systems in one JVM, without a database. */
 public final class TestClusters {
@@ -46,6 +47,10 @@ public final class TestClusters {
 
     /** @param journal settings for another one */
     public static ActorSystem<Void> ofOne(Config journal) throws Exception {
+        return ofOne(journal, ClusterVersion.latest());
+    }
+
+    public static ActorSystem<Void> ofOne(Config journal, ClusterVersion version) throws Exception {
         Config config = journal.withFallback(ConfigFactory.parseString("""
                 akka.loglevel = WARNING
                 akka.actor.provider = cluster
@@ -58,7 +63,7 @@ public final class TestClusters {
                 akka.actor.allow-java-serialization = off
                 """)).withFallback(ConfigFactory.load());
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "hub", ActorSystemSetup.create(
-                BootstrapSetup.create(config), AkkaKryoSerializer.setup(NodeRegistry.create())));
+                BootstrapSetup.create(config), AkkaKryoSerializer.setup(NodeRegistry.create(version))));
         CompletableFuture<Void> up = new CompletableFuture<>();
         akka.cluster.Cluster.get(system).registerOnMemberUp(() -> up.complete(null));
         Cluster cluster = Cluster.get(system);
