@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("proof")
 class BitcoindReserveCoinsTest extends RealBitcoindFixture {
-    private static final long RESERVE_SAT = 5_000_000;
+    private static final long RESERVE_SAT = 6_000_000;
     private static final long LARGE_SAT = 10_000_000;
 
     private record Cost(int inputs, long feeSat, long leftSat) {
@@ -24,7 +24,7 @@ class BitcoindReserveCoinsTest extends RealBitcoindFixture {
 
     /** Of several fundings, each given up before the next. */
     private List<Cost> costs(int feeratePerKw) throws Exception {
-        deposit(6_000_000);
+        deposit(7_000_000);
         wallet.feeReserve(() -> RESERVE_SAT);
         get(wallet.send(Wallet.UNNAMED, FUNDING, 900_000, 253));
         pay(get(wallet.closingScript()), LARGE_SAT);

@@ -253,7 +253,7 @@ abstract class WalletContract extends ClaimFeesContract {
     @Test
     void theFeeReserveBecomesSeveralCoins() throws Exception {
         deposit(1_000_000);
-        wallet.feeReserve(() -> 400_000);
+        wallet.feeReserve(() -> 480_000);
         FundedTransaction funded = get(wallet.fund(FUNDING, 300_000, 253));
         check(funded, 300_000, 253);
         mine(1, TestMoney.ADDRESS);
@@ -261,20 +261,20 @@ abstract class WalletContract extends ClaimFeesContract {
         while (get(wallet.balance()).confirmedSat() != 700_000 - funded.feeSat() && System.nanoTime() < end) {
             Thread.onSpinWait();
         }
-        assertThat(get(wallet.utxos())).hasSize(8).allMatch(coin -> coin.output().amountSat() >= 50_000);
+        assertThat(get(wallet.utxos())).hasSize(8).allMatch(coin -> coin.output().amountSat() >= 60_000);
     }
 
     /** The outputs that the change is split into have a fee too. */
     @Test
     void theFeeReserveIsLeftByTheFinalTransaction() throws Exception {
         deposit(2_400_997);
-        wallet.feeReserve(() -> 300_000);
+        wallet.feeReserve(() -> 360_000);
         // With a single change output this would leave some 400 sat more than the reserve.
-        long amountSat = 2_400_997 - 300_000 - 2_000;
+        long amountSat = 2_400_997 - 360_000 - 2_000;
         assertThatThrownBy(() -> get(wallet.fund(FUNDING, amountSat, 2_500)))
                 .hasCauseInstanceOf(InsufficientFunds.class);
         FundedTransaction funded = get(wallet.fund(FUNDING, amountSat - 1_000, 2_500));
-        assertThat(2_400_997 - (amountSat - 1_000) - funded.feeSat()).isBetween(300_000L, 300_500L);
+        assertThat(2_400_997 - (amountSat - 1_000) - funded.feeSat()).isBetween(360_000L, 360_500L);
     }
 
     @Test
