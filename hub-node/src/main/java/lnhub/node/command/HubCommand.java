@@ -43,9 +43,11 @@ public final class HubCommand implements Runnable {
             RunningNode.Starter nodes, DemoChain.Starter chains, DemoChain.Starter bitcoinds) {
         CommandLine cluster = new CommandLine(new ClusterCommand(nodes, chains));
         Verbs.cluster().forEach(cluster::addSubcommand);
+        CommandLine importLnd = new CommandLine(new ImportLndCommand());
         CommandLine hub = toStart(nodes)
                 .addSubcommand(new InitCommand())
                 .addSubcommand(new CommandLine(new SeedCommand()).addSubcommand(new SeedCommand.Encrypt()))
+                .addSubcommand(importLnd)
                 .addSubcommand(new DemoCommand(nodes, chains, bitcoinds))
                 .addSubcommand(cluster)
                 .addSubcommand(new LabCommand())
