@@ -150,6 +150,26 @@
       </properties>
     </profile>
     <profile>
+      <!-- Without JAZZER_FUZZ in the environment fuzz tests run over their seeds only, and need no instrumentation:
+           it would take longer than all of them, and slow down every other test of the module. -->
+      <id>seeds-only</id>
+      <activation>
+        <property><name>!env.JAZZER_FUZZ</name></property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <jazzer.hooks>false</jazzer.hooks>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- For .ci/run, which has just built everything: new jars would have the modules above compiled again. -->
       <id>built</id>
       <build>
@@ -227,6 +247,7 @@
       <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId><version>${kryo}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.8</version></dependency>
+      <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>3.53.4.0</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>6.3.3</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j}</version></dependency>
       <dependency>

@@ -47,27 +47,4 @@
     </plugins>
   </build>
 
-  <profiles>
-    <profile>
-      <!-- Without JAZZER_FUZZ in the environment fuzz tests run over their seeds only, and need no instrumentation:
-           it would take longer than all of them, and slow down every other test of the module. -->
-      <id>seeds-only</id>
-      <activation>
-        <property><name>!env.JAZZER_FUZZ</name></property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <jazzer.hooks>false</jazzer.hooks>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
-
 </project>

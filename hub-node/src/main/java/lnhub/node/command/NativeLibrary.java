@@ -31,6 +31,8 @@ final class NativeLibrary {
             folder.toFile().deleteOnExit();
             unpacked = Optional.of(folder);
             System.setProperty(FOLDER, folder.toString());
+            // SQLite's driver, for import-lnd, unpacks its library in the same way.
+            System.getProperties().putIfAbsent("org.sqlite.tmpdir", folder.toString());
         } catch (IOException noRoom) {
             System.err.println("libsecp256k1 has no folder to be unpacked in; see to java.io.tmpdir: " + noRoom);
         }
