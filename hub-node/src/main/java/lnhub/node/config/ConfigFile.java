@@ -48,6 +48,11 @@ final class ConfigFile {
         }
     }
 
+    static Config aboveDefaults(Config own) {
+        return own.withFallback(ConfigFactory.parseResourcesAnySyntax(NodeActors.class.getClassLoader(),
+                "lnhub/actors/cluster.conf")).withFallback(ConfigFactory.defaultReference()).resolve();
+    }
+
     private Config read() {
         boolean pipe = Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
         String text = pipe ? ConfigText.read(file) : text(file);
@@ -61,8 +66,7 @@ final class ConfigFile {
                     .setIncluder(new Includes(misread::add));
             own = pipe ? ConfigFactory.parseString(text, options.setOriginDescription(file.toString()))
                     : ConfigFactory.parseFile(file.toFile(), options);
-            all = own.withFallback(ConfigFactory.parseResourcesAnySyntax(NodeActors.class.getClassLoader(),
-                    "lnhub/actors/cluster.conf")).withFallback(ConfigFactory.defaultReference()).resolve();
+            all = aboveDefaults(own);
         } catch (ConfigException e) {
             refuseLndConf(text);
             throw unreadable(Stream.concat(UnquotedValues.cutShort(file, text), UnquotedValues.withCommas(file, text))

@@ -1,6 +1,7 @@
 package lnhub.node.config;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -155,6 +156,12 @@ public record NodeConfig(
      */
     public static Config read(Path file) {
         return ConfigFile.read(file);
+    }
+
+    /** What {@link #read} makes of a file with only the data folder, and the usual cookie of a regtest bitcoind. */
+    public static Config defaults(Path dataFolder) {
+        return ConfigFile.aboveDefaults(ConfigFactory.parseMap(Map.of("hub.data-folder", dataFolder.toString(),
+                "hub.chain.cookie-file", "~/.bitcoin/regtest/.cookie")));
     }
 
     /**

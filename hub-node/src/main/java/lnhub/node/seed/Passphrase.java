@@ -72,7 +72,7 @@ public final class Passphrase {
         return known;
     }
 
-    private static String typed(Terminal person, String question) throws IOException {
+    static String typed(Terminal person, String question) throws IOException {
         String line = person.ask(question).orElseThrow(() -> new IOException("no passphrase was entered"));
         // All letters that the terminal's charset lacks would be the same one.
         if (line.indexOf(UNDECODED) >= 0) {
@@ -82,7 +82,7 @@ public final class Passphrase {
     }
 
     /** Without what editors put around a line. */
-    private static String read(Path file) throws IOException {
+    static String read(Path file) throws IOException {
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(MAX_BYTES + 1);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,10 +27,15 @@ public final class TypedSeed {
 
     /** Line by line, until a seed is there. A single empty line may be part of what is pasted. */
     public static String ask(Terminal person) {
+        return ask(person, "The 24 words (they are not shown): ",
+                text -> isEncrypted(text) || words(text).isComplete());
+    }
+
+    static String ask(Terminal person, String question, Predicate<String> isComplete) {
         String text = "";
-        while (!isEncrypted(text) && !words(text).isComplete()) {
+        while (!isComplete.test(text)) {
             int count = words(text).count();
-            Optional<String> line = person.ask(count == 0 ? "The 24 words (they are not shown): "
+            Optional<String> line = person.ask(count == 0 ? question
                     : "More words (" + count + " so far; Enter twice if that is all): ").map(String::strip);
             if (line.isEmpty() || line.get().isEmpty() && (text.endsWith("\n\n") || text.equals("\n"))) {
                 break;
@@ -95,7 +101,7 @@ public final class TypedSeed {
         return SeedCipher.isEncrypted(text.replace("\uFEFF", "").strip());
     }
 
-    private static WrittenWords words(String text) {
+    static WrittenWords words(String text) {
         return new WrittenWords(DATE.matcher(text).replaceAll(" "));
     }
 

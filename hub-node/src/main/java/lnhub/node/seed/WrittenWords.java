@@ -24,6 +24,7 @@ final class WrittenWords {
     /** Such as "Seed:" or "Words 1-12:". It must go by its place, since "seed" and "word" are in the list. */
     private static final Pattern LABEL = Pattern.compile("^[^\\p{L}:=]*\\p{L}[^:=]*[:=](?!\\p{L}+[:=])");
     private static final Pattern WORD = Pattern.compile("(?:(?<!\\d)(\\d{1,2})(?:\\.0)?[^\\p{L}\\d]*)?(\\p{L}+)");
+    private static final String FOR_IMPORT = ", which is for \"hub import-lnd\": the hub has a seed of its own";
 
     /** Only those that have a word. */
     private final List<List<Word>> lines;
@@ -59,18 +60,14 @@ final class WrittenWords {
 
     /** @throws IllegalArgumentException with the cause, unless there is exactly one */
     NodeSeed seed() {
-        List<List<String>> candidates = candidates();
-        if (candidates.stream().anyMatch(Aezeed::is)) {
-            throw new IllegalArgumentException("they are a seed of lnd (aezeed), which the hub cannot use");
+        if (hasAezeed()) {
+            throw new IllegalArgumentException("they are a seed of lnd (aezeed)" + FOR_IMPORT);
         }
-        List<List<String>> valid = candidates.stream().filter(WrittenWords::isMnemonic).toList();
+        List<List<String>> valid = candidates().stream().filter(WrittenWords::isMnemonic).toList();
         if (valid.size() > 1) {
             throw new IllegalArgumentException("they can be read as more than one mnemonic: give only its 24 words");
         }
-        // Without a valid one, the error is about the likeliest.
-        List<String> words = valid.stream().findFirst()
-                .or(() -> candidates.stream().max(Comparator.comparingLong(WrittenWords::known)))
-                .orElseGet(() -> ordered(lines.stream().flatMap(List::stream).toList()));
+        List<String> words = valid.stream().findFirst().orElseGet(this::likeliest);
         try {
             return NodeSeed.fromMnemonic(words);
         } catch (IllegalArgumentException invalid) {
@@ -78,9 +75,41 @@ final class WrittenWords {
         }
     }
 
+    boolean hasAezeed() {
+        return candidates().stream().anyMatch(Aezeed::is);
+    }
+
+    /** @throws IllegalArgumentException with the cause, unless there is exactly one seed of lnd */
+    List<String> aezeed() {
+        List<List<String>> valid = candidates().stream().filter(Aezeed::is).toList();
+        if (valid.size() == 1) {
+            return valid.getFirst();
+        }
+        throw new IllegalArgumentException(valid.isEmpty() ? whyNoAezeed(likeliest())
+                : "there is more than one seed: give only the 24 words of this node");
+    }
+
+    private static String whyNoAezeed(List<String> words) {
+        if (words.size() != WORDS) {
+            return "lnd's seed has " + WORDS + " words, got " + words.size();
+        }
+        if (isMnemonic(words) && !Aezeed.mayBe(words)) {
+            return "the words are a BIP 39 mnemonic, like the hub's own: give those that \"lncli create\" showed";
+        }
+        return words.stream().filter(word -> !LIST.contains(word)).findFirst()
+                .map(unknown -> "word " + (words.indexOf(unknown) + 1) + " is not in the word list")
+                .orElseGet(() -> Aezeed.mistake(words));
+    }
+
+    /** What an error is about, where no reading is valid. */
+    private List<String> likeliest() {
+        return candidates().stream().max(Comparator.comparingLong(WrittenWords::known))
+                .orElseGet(() -> ordered(lines.stream().flatMap(List::stream).toList()));
+    }
+
     private static String advice(List<String> words) {
         if (Aezeed.mayBe(words)) {
-            return ". They may be a seed of lnd (aezeed), which the hub cannot use";
+            return ". They may be a seed of lnd (aezeed)" + FOR_IMPORT;
         }
         return known(words) == WORDS && words.size() == WORDS
                 ? ". Check each word and the order; words in columns need their numbers" : "";

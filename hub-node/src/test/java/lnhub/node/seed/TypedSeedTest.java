@@ -105,7 +105,7 @@ class TypedSeedTest {
                 Arguments.of(LINE + "\n" + "abandon ".repeat(23) + "art", "more than one"),
                 Arguments.of("abandon ".repeat(24), "may be a seed of lnd (aezeed)"),
                 Arguments.of("---BEGIN LND CIPHER SEED---\n" + aezeed(false), "are a seed of lnd (aezeed)"),
-                Arguments.of(aezeed(true), "are a seed of lnd (aezeed)"),
+                Arguments.of(aezeed(true), "are a seed of lnd (aezeed), which is for \"hub import-lnd\""),
                 Arguments.of("zoo ".repeat(24), "checksum"), Arguments.of(LINE + " 2026-13-01", "no date"),
                 Arguments.of(LINE + " 2999-01-01", "in the future"));
     }
