@@ -44,6 +44,8 @@ public final class HubCommand implements Runnable {
         CommandLine cluster = new CommandLine(new ClusterCommand(nodes, chains));
         Verbs.cluster().forEach(cluster::addSubcommand);
         CommandLine importLnd = new CommandLine(new ImportLndCommand());
+        importLnd.addSubcommand(new ImportLndKey());
+        importLnd.addSubcommand(new ImportLndSweep());
         CommandLine hub = toStart(nodes)
                 .addSubcommand(new InitCommand())
                 .addSubcommand(new CommandLine(new SeedCommand()).addSubcommand(new SeedCommand.Encrypt()))

@@ -9,7 +9,7 @@ import lnhub.protocol.sweep.SweepPromise;
  * Keeps the reserve for fees in several coins: claims that somebody else may take first go alone, and each then needs
  * one of its own, confirmed. The change of what the wallet pays anyway is what they are made of.
  */
-final class SplitChange {
+public final class SplitChange {
     /** As many as the channels that the reserve is for: a thief sees to it that all end at the same height. */
     private static final int MOST_COINS = 100;
     private static final int OUTPUT_WEIGHT = 4 * (8 + 1 + CoinSelection.P2WPKH_SCRIPT_LENGTH);
@@ -23,7 +23,7 @@ final class SplitChange {
      * @param othersSat the coins that stay in the wallet
      * @return the outputs that are split off the change, mostly none
      */
-    static List<Long> parts(long changeSat, LongStream othersSat, long reserveSat, int feeratePerKw) {
+    public static List<Long> parts(long changeSat, LongStream othersSat, long reserveSat, int feeratePerKw) {
         long partSat = Math.max(SweepPromise.LEAST_UTXO_SAT, reserveSat / MOST_COINS);
         long costSat = costSat(1, feeratePerKw);
         if (costSat * DEAR > partSat) {
@@ -36,7 +36,7 @@ final class SplitChange {
     }
 
     /** The fee of so many outputs more. */
-    static long costSat(int parts, int feeratePerKw) {
+    public static long costSat(int parts, int feeratePerKw) {
         return Math.ceilDiv((long) parts * OUTPUT_WEIGHT * feeratePerKw, 1000L);
     }
 }

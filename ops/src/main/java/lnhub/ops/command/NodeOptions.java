@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /** Which node a verb asks, and with which files: lncli's options, and its places below the data folder. */
-final class NodeOptions {
+public final class NodeOptions {
     private static final int DEFAULT_PORT = 10_009;
 
     @Option(names = "--rpcserver", paramLabel = "HOST:PORT", description = "where the node's API listens (default: what"
@@ -32,6 +32,14 @@ final class NodeOptions {
     @Option(names = "--macaroonpath", paramLabel = "FILE",
             description = "a macaroon, instead of the one for everything")
     private Path macaroon;
+
+    /** For a command with options of its own: as a verb does that is given only these two. */
+    public static NodeClient connect(Path dataFolder, String network, CommandSpec command) throws IOException {
+        NodeOptions options = new NodeOptions();
+        options.folder = dataFolder;
+        options.network = network;
+        return options.connect(command);
+    }
 
     NodeClient connect(CommandSpec command) throws IOException {
         if (rpcServer == null) {

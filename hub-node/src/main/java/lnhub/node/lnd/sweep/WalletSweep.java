@@ -1,0 +1,113 @@
+package lnhub.node.lnd.sweep;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import fr.acinq.bitcoin.Transaction;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import lnhub.actors.chain.ChainException;
+import lnhub.node.bitcoind.BitcoindRpc;
+import lnhub.node.bitcoind.RpcError;
+import lnhub.protocol.crypto.LndRootKey;
+
+/**
+ * Sends all confirmed UTXOs of lnd's wallet to the hub's. It keeps no state: what is spent, also in the mempool, is
+ * left alone, so it can be repeated at any time. It never replaces a transaction, which may be one that lnd published.
+ */
+public final class WalletSweep {
+    private static final int COINBASE_MATURITY = 100;
+
+    private final BitcoindRpc bitcoind;
+    private final HubWallet hub;
+    private final LndRootKey root;
+
+    /**
+     * @param txid   empty in a dry run
+     * @param inputs each as txid:index
+     */
+    public record Sent(Optional<String> txid, List<String> inputs, int outputs, long amountSat, long feeSat) {
+    }
+
+    /** A UTXO that stays in lnd's wallet. */
+    public record Left(String outpoint, long amountSat, Reason reason) {
+    }
+
+    public enum Reason { IMMATURE, UNECONOMICAL, ALREADY_SPENT }
+
+    public record Result(List<Sent> sent, List<Left> left) {
+    }
+
+    public WalletSweep(BitcoindRpc bitcoind, HubWallet hub, LndRootKey root) {
+        this.bitcoind = bitcoind;
+        this.hub = hub;
+        this.root = root;
+    }
+
+    /**
+     * @param addresses how many of each branch are looked for
+     * @param dryRun    takes no address and signs nothing
+     */
+    public Result run(int addresses, int feeratePerKw, boolean dryRun) throws IOException, InterruptedException {
+        List<Sent> sent = new ArrayList<>();
+        List<Left> left = new ArrayList<>();
+        try {
+            List<LndUtxo> spendable = new ArrayList<>();
+            for (LndUtxo utxo : UtxoScan.find(bitcoind, root, hub.network().isMainnet(), addresses)) {
+                obstacle(utxo, feeratePerKw).ifPresentOrElse(reason -> left.add(left(utxo, reason)),
+                        () -> spendable.add(utxo));
+            }
+            spendable.sort(Comparator.comparingLong(LndUtxo::amountSat).reversed());
+            List<Long> walletSat = new ArrayList<>(hub.utxosSat());
+            long reserveSat = hub.reserveSat();
+            for (List<LndUtxo> inputs : SweepTransaction.batches(spendable)) {
+                Optional<SweepTransaction> planned = SweepTransaction.plan(inputs, feeratePerKw, walletSat, reserveSat);
+                if (planned.isPresent()) {
+                    sent.add(send(planned.get(), dryRun));
+                    walletSat.addAll(planned.get().outputsSat());
+                } else {
+                    inputs.forEach(utxo -> left.add(left(utxo, Reason.UNECONOMICAL)));
+                }
+            }
+            return new Result(sent, left);
+        } catch (IOException | ChainException | RpcError failed) {
+            List<String> published = sent.stream().flatMap(each -> each.txid().stream()).toList();
+            throw new IOException(failed.getMessage() + (published.isEmpty() ? ""
+                    : ". Published before that: " + String.join(", ", published)), failed);
+        }
+    }
+
+    /** The scan knows nothing of the mempool, nor of blocks that came while it ran. */
+    private Optional<Reason> obstacle(LndUtxo utxo, int feeratePerKw) throws InterruptedException {
+        JsonNode now = bitcoind.call("gettxout", utxo.txid(), utxo.index(), true);
+        if (now.isNull()) {
+            return Optional.of(Reason.ALREADY_SPENT);
+        }
+        if (now.path("coinbase").asBoolean() && now.path("confirmations").asInt() < COINBASE_MATURITY) {
+            return Optional.of(Reason.IMMATURE);
+        }
+        return SweepTransaction.isWorthSpending(utxo, feeratePerKw) ? Optional.empty()
+                : Optional.of(Reason.UNECONOMICAL);
+    }
+
+    private static Left left(LndUtxo utxo, Reason reason) {
+        return new Left(utxo.name(), utxo.amountSat(), reason);
+    }
+
+    private Sent send(SweepTransaction planned, boolean dryRun) throws IOException, InterruptedException {
+        int outputs = planned.outputsSat().size();
+        return new Sent(dryRun ? Optional.empty() : Optional.of(publish(planned.signed(hub.newScripts(outputs)))),
+                planned.inputs().stream().map(LndUtxo::name).toList(), outputs, planned.amountSat(), planned.feeSat());
+    }
+
+    private String publish(Transaction tx) throws IOException, InterruptedException {
+        try {
+            return bitcoind.call("sendrawtransaction", HexFormat.of().formatHex(Transaction.write(tx))).asText();
+        } catch (RpcError refused) {
+            throw new IOException("bitcoind refuses the sweep (" + refused.getMessage() + "): repeat the command, with"
+                    + " a higher --sat_per_vbyte if the fee is too low", refused);
+        }
+    }
+}
