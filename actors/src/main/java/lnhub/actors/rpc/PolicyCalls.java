@@ -23,18 +23,13 @@ import lnhub.actors.services.Refusals;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelUpdate;
+import lnhub.routing.forward.ForwardLimits;
 import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.graph.Direction;
 
 /** What we ask for forwarding, and what it has brought. */
 final class PolicyCalls {
-    /**
-     * 3R + 2G + 2S blocks with R = 2, G = 2, S = 12 (BOLT 2, "cltv_expiry_delta Selection"): with less, an HTLC could
-     * be lost between its two channels.
-     */
-    static final int MIN_CLTV_EXPIRY_DELTA = 34;
-    private static final int MAX_CLTV_EXPIRY_DELTA = 2_016;
     private static final long MAX_U32 = 0xFFFF_FFFFL;
     private static final Executor NEXT_LOOK = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
     /** Three seconds. */
@@ -103,8 +98,8 @@ final class PolicyCalls {
     private static void check(PolicyUpdate update) {
         Refusals.within("the base fee in millisatoshi", update.feeBaseMsat(), 0, MAX_U32);
         Refusals.within("the fee rate in millionths", update.feeProportionalMillionths(), 0, MAX_U32);
-        Refusals.within("the cltv_expiry_delta in blocks", update.cltvExpiryDelta(), MIN_CLTV_EXPIRY_DELTA,
-                MAX_CLTV_EXPIRY_DELTA);
+        Refusals.within("the cltv_expiry_delta in blocks", update.cltvExpiryDelta(),
+                ForwardLimits.MIN_CLTV_EXPIRY_DELTA, ForwardLimits.MAX_CLTV_EXPIRY_DELTA);
         update.inbound().ifPresent(fee -> Refusals.check(fee.baseMsat() <= 0 && fee.proportionalMillionths() <= 0,
                 "positive values for inbound fees are not supported: most payers do not know of them, and would not"
                         + " pay them"));

@@ -22,6 +22,7 @@ import lnhub.actors.chain.FeeRates;
 import lnhub.node.bitcoind.zmq.ZmqSubscriber;
 import lnhub.node.wallet.SeedWallet;
 import lnhub.ops.access.HomePaths;
+import lnhub.routing.forward.ForwardLimits;
 
 /**
  * The settings of a node, read and checked. What each means, its unit and its default are in reference.conf.
@@ -55,8 +56,6 @@ public record NodeConfig(
         List<String> misread,
         List<String> warnings) {
 
-    /** 3R + 2G + 2S blocks with R = 2, G = 2, S = 12 (BOLT 2, "cltv_expiry_delta Selection"). */
-    private static final int MIN_CLTV_EXPIRY_DELTA = 34;
     private static final Map<String, Integer> BITCOIN_RPC_PORTS =
             Map.of("mainnet", 8332, "testnet", 18332, "testnet4", 48332, "signet", 38332, "regtest", 18443);
     private static final int MAX_ALIAS_BYTES = 32;
@@ -351,7 +350,8 @@ public record NodeConfig(
 
     private static Relay relay(Settings relay) {
         return new Relay(relay.integer("fee-base-msat", 0, U32), relay.integer("fee-proportional-millionths", 0, U32),
-                (int) relay.integer("cltv-expiry-delta", MIN_CLTV_EXPIRY_DELTA, 2016),
+                (int) relay.integer("cltv-expiry-delta", ForwardLimits.MIN_CLTV_EXPIRY_DELTA,
+                        ForwardLimits.MAX_CLTV_EXPIRY_DELTA),
                 relay.integer("htlc-minimum-msat", 0, MAX_SAT * 1000), relay.flag("require-interceptor"));
     }
 

@@ -122,7 +122,7 @@ public final class WireReader {
     }
 
     /** What is left, to be read again. */
-    Bytes copy() {
+    public Bytes copy() {
         return isAtEnd() ? Bytes.EMPTY : Bytes.wrap(Arrays.copyOfRange(source, position, limit));
     }
 

@@ -12,6 +12,12 @@ public record ForwardLimits(int minimumBlocksLeft, int maximumBlocksLeft) {
      * have not, and for expiry_too_far lnd and LDK avoid the whole node.
      */
     public static final int MAX_HTLC_CLTV = 2016 + 6;
+    /**
+     * The least cltv_expiry_delta of our own channels: 3R + 2G + 2S blocks with R = 2, G = 2, S = 12 (BOLT 2,
+     * "cltv_expiry_delta Selection"). With less, an HTLC could be lost between its two channels.
+     */
+    public static final int MIN_CLTV_EXPIRY_DELTA = 34;
+    public static final int MAX_CLTV_EXPIRY_DELTA = 2016;
 
     public ForwardLimits {
         if (minimumBlocksLeft < 1 || maximumBlocksLeft < minimumBlocksLeft) {

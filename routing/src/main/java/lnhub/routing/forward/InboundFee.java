@@ -24,7 +24,12 @@ public record InboundFee(int baseMsat, int proportionalMillionths) {
 
     /** What an update says; what cannot be read says nothing. */
     public static InboundFee of(ChannelUpdate update) {
-        return update.extra().isEmpty() ? NONE : TlvCodec.records(update.extra()).flatMap(records -> records.get(TYPE))
+        return decode(update.extra());
+    }
+
+    /** @param extra what is behind the fields of a channel_update */
+    public static InboundFee decode(Bytes extra) {
+        return extra.isEmpty() ? NONE : TlvCodec.records(extra).flatMap(records -> records.get(TYPE))
                 .filter(value -> value.length() == SIZE).map(value -> ByteBuffer.wrap(value.toArray()))
                 .map(value -> new InboundFee(value.getInt(), value.getInt())).orElse(NONE);
     }
