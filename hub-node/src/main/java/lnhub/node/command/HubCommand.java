@@ -44,6 +44,7 @@ public final class HubCommand implements Runnable {
         CommandLine cluster = new CommandLine(new ClusterCommand(nodes, chains));
         Verbs.cluster().forEach(cluster::addSubcommand);
         CommandLine importLnd = new CommandLine(new ImportLndCommand());
+        importLnd.addSubcommand(new ImportLndCheck());
         importLnd.addSubcommand(new ImportLndKey());
         importLnd.addSubcommand(new ImportLndSweep());
         CommandLine hub = toStart(nodes)

@@ -1,5 +1,6 @@
 package lnhub.node.config;
 
+import com.typesafe.config.ConfigFactory;
 import java.util.OptionalLong;
 import lnhub.protocol.sweep.SweepPromise;
 
@@ -13,6 +14,17 @@ public record FeeReserve(OptionalLong leastSat, long perChannelSat, OptionalLong
     private static final long USUAL_MOST_SAT = 5_000_000;
     private static final long MAX_PER_CHANNEL_SAT = 10_000_000;
     private static final long MAX_SAT = 2_100_000_000_000_000L;
+
+    /**
+     * {@link #sat} for a node that changes no setting.
+     *
+     * @param slots the most that its channels have; the default for new channels counts if that is more
+     */
+    public static long defaultSat(int channels, int slots) {
+        Settings hub = Settings.at(ConfigFactory.defaultReference(), "hub", _ -> { });
+        int newSlots = (int) hub.section("channel").integer("max-accepted-htlcs", 1, Integer.MAX_VALUE);
+        return read(hub.section("chain")).sat(channels, Math.max(slots, newSlots));
+    }
 
     static FeeReserve read(Settings chain) {
         return new FeeReserve(amountOrAuto(chain, "fee-reserve-least-sat"),
