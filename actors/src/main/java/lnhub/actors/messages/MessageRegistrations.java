@@ -168,6 +168,7 @@ public final class MessageRegistrations {
         table.former(Command.Close.class, 3, CloseV3.class, CloseV3::now);
         table.register(618, Command.DeclareLost.class, 1);
         table.register(619, Command.ForceClose.class, 1);
+        table.register(992, Command.TrustImport.class, 1).since(2, Command.TrustImport.class);
         table.register(620, Command.ChangeFeerate.class, 1);
         table.register(638, Command.GiveUpOpening.class, 1);
         table.register(639, Command.PeerWarning.class, 1);

@@ -135,7 +135,7 @@ public final class SingleFundingForms {
                     signed.htlcSignatures(),
                     remoteHalf.map(half -> new Funding.Announcement(half.nodeSignature(), half.bitcoinSignature())));
             return new Funded(commitments.with(funding), debts, remoteReady, remoteAlias, localShutdown, remoteShutdown,
-                    openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
+                    openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, false);
         }
     }
 

@@ -13,6 +13,7 @@ import lnhub.protocol.claims.FundingSpend;
  * Unfunded           FundingCreatedSent       AwaitingSignature
  * Unfunded           FundingSignedSent        AwaitingReady
  * Unfunded           Restored                 DataLost
+ * Unfunded           Imported                 Normal
  * AwaitingSignature  FundingSignedReceived    AwaitingReady
  * AwaitingReady      FundingConfirmed         Normal
  * AwaitingReady      ChannelReadyReceived     Normal

@@ -135,6 +135,10 @@ public sealed interface Command {
             implements Command {
     }
 
+    /** The operator vouches that the state imported from lnd was lnd's latest, see {@link Funded#untrustedImport}. */
+    record TrustImport() implements Command {
+    }
+
     /** Close alone, on chain. */
     record ForceClose(String reason) implements Command {
     }

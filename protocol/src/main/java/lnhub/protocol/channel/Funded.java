@@ -25,10 +25,13 @@ import lnhub.protocol.units.ShortChannelId;
  * @param chosenClosingPerKw what the operator wants it to pay
  * @param localShutdownFirst whether we wanted to close before the peer did; empty while neither does, and where a
  *     snapshot is too old to tell
+ * @param untrustedImport whether it was imported from lnd, perhaps from an old copy, and neither the peer's
+ *     channel_reestablish nor the operator has vouched for it yet. No commitment of ours is published meanwhile
  */
 public record Funded(Commitments commitments, Debts debts, boolean remoteReady, Optional<ShortChannelId> remoteAlias,
         Optional<Bytes> localShutdown, Optional<Bytes> remoteShutdown, int openedAtHeight,
-        OptionalInt highestClosingPerKw, OptionalInt chosenClosingPerKw, Optional<Boolean> localShutdownFirst) {
+        OptionalInt highestClosingPerKw, OptionalInt chosenClosingPerKw, Optional<Boolean> localShutdownFirst,
+        boolean untrustedImport) {
     /** So many blocks deep a block's reward can be spent (Bitcoin's consensus rules). */
     public static final int COINBASE_MATURITY = 100;
     /** What is so deep is taken to stay. */
@@ -42,7 +45,7 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
 
     /** Where a mutual close pays us. */
     public Bytes deliveryScript() {
-        return localShutdown.orElse(params().closeScript());
+        return localShutdown.or(params().local()::upfrontShutdownScript).orElse(params().closeScript());
     }
 
     /** A peer fails a channel whose shutdown has another script than it may (BOLT 2, "Closing Initiation"). */
@@ -81,7 +84,7 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
 
     public Funded with(Commitments commitments) {
         return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, remoteShutdown, openedAtHeight,
-                highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
+                highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, untrustedImport);
     }
 
     Funded shown() {
@@ -96,7 +99,7 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
 
     public Funded with(Debts debts) {
         return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, remoteShutdown, openedAtHeight,
-                highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
+                highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, untrustedImport);
     }
 
     /** Our funding transaction while it is not deep: not yet, or after a reorganisation not any more. */
@@ -115,12 +118,18 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
 
     Funded remoteReady(Event.ChannelReadyReceived event) {
         return new Funded(commitments.withRemoteNextPoint(event.nextPoint()), debts, true, event.alias(), localShutdown,
-                remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
+                remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst,
+                untrustedImport);
     }
 
     Funded aliased(ShortChannelId alias) {
         return new Funded(commitments, debts, remoteReady, Optional.of(alias), localShutdown, remoteShutdown,
-                openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
+                openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, untrustedImport);
+    }
+
+    Funded importTrusted() {
+        return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, remoteShutdown, openedAtHeight,
+                highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, false);
     }
 
     public Funded announced(Event.AnnouncementSigned half) {
@@ -130,12 +139,12 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
 
     public Funded shutdownDecided(Event.ShutdownDecided decided) {
         return new Funded(commitments, debts, remoteReady, remoteAlias, Optional.of(decided.script()), remoteShutdown,
-                openedAtHeight, decided.highestPerKw(), decided.chosenPerKw(), localShutdownFirst);
+                openedAtHeight, decided.highestPerKw(), decided.chosenPerKw(), localShutdownFirst, untrustedImport);
     }
 
     public Funded shutdownReceived(Bytes script) {
         return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, Optional.of(script),
-                openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst);
+                openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, untrustedImport);
     }
 
     /**

@@ -8,6 +8,7 @@ import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.FundingOutput;
+import lnhub.protocol.units.ShortChannelId;
 
 /**
  * Nothing is durable yet. A funder passes open_channel, accept_channel, the wallet's funding transaction, and records
@@ -42,8 +43,17 @@ public record Unfunded() implements ChannelState {
             case Event.FundingSignedSent sent ->
                     new AwaitingReady(first(sent.params(), sent.funding(), sent.opened(), sent.signature()));
             case Event.Restored backup -> restored(backup);
+            case Event.Imported imported -> imported(imported);
             default -> throw new IllegalStateException("cannot happen to an unfunded channel: " + event);
         };
+    }
+
+    private static Normal imported(Event.Imported event) {
+        Commitments commitments = event.commitments();
+        return new Normal(new Funded(commitments, Debts.NONE.with(new RevokedQueue(event.revokedHtlcs(), List.of())),
+                true, event.remoteAlias(), Optional.empty(), Optional.empty(),
+                commitments.funding().shortChannelId().map(ShortChannelId::blockHeight).orElse(0), OptionalInt.empty(),
+                OptionalInt.empty(), Optional.empty(), true));
     }
 
     /** At commitment 0. @param signature the peer's, of ours */
@@ -55,6 +65,6 @@ public record Unfunded() implements ChannelState {
         Commitments commitments = Commitments.initial(params, funding, opened.localMsat(), opened.remoteMsat(),
                 opened.feeratePerKw(), opened.remoteFirstPoint());
         return new Funded(commitments, Debts.NONE, false, Optional.empty(), Optional.empty(), Optional.empty(),
-                opened.height(), OptionalInt.empty(), OptionalInt.empty(), Optional.empty());
+                opened.height(), OptionalInt.empty(), OptionalInt.empty(), Optional.empty(), false);
     }
 }

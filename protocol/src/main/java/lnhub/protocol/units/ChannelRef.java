@@ -5,7 +5,8 @@ import java.nio.ByteBuffer;
 /**
  * Our own name for one of our channels, from before its funding exists until it is forgotten. Random but for its end,
  * chosen by us alone: a peer chooses temporary channel ids, so they can name nothing durable. Its keys derive from its
- * beginning, {@link lnhub.protocol.transactions.ChannelKeys#PATH_SIZE} bytes.
+ * beginning, {@link lnhub.protocol.transactions.ChannelKeys#PATH_SIZE} bytes. That of a channel imported from lnd is
+ * not random: see {@link lnhub.protocol.transactions.LndKeyPath}.
  */
 public record ChannelRef(Bytes32 value) implements Comparable<ChannelRef> {
     /** How many bytes at the end are those of the peer's node id: by them a channel is kept where its peer is. */

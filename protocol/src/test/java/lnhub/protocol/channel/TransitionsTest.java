@@ -102,7 +102,8 @@ class TransitionsTest {
 
     /** A channel that waits for channel_ready waits for two things. */
     private static String kind(ChannelState state) {
-        return name(state) + (state instanceof AwaitingReady ready
+        return name(state) + (state instanceof Live live && live.funded().untrustedImport() ? " imported" : "")
+                + (state instanceof AwaitingReady ready
                 ? ready.funded().remoteReady() + " " + ready.funded().shortChannelId() : "");
     }
 
@@ -119,7 +120,8 @@ class TransitionsTest {
         Stream.of(pair.bob, pair.alice).map(end -> end.journal.records()).flatMap(Collection::stream)
                 .flatMap(record -> record.events().stream()).filter(TransitionsTest::fitsAnywhere).forEach(this::add);
         add(new Event.FundingAbandoned("why"), new Event.DataLost("why"), new Event.WriteBarrier(),
-                new Event.AliasReceived(pair.scid),
+                new Event.AliasReceived(pair.scid), new Event.ImportTrusted(),
+                new Event.Imported(pair.alice.commitments(), Optional.empty(), 0),
                 new Event.Restored(pair.alice.commitments().params(), pair.alice.commitments().funding().output(),
                         Optional.empty(), 1));
         Origin.Local payment = new Origin.Local(Onions.hash(1), 1);

@@ -55,6 +55,11 @@ public final class UnilateralClose {
     /** One for our commitment and one for the claim, after which a block may have the peer's. */
     private static final int CLAIM_BLOCKS = 2;
 
+    private static final String UNTRUSTED_IMPORT =
+            "the peer has not yet confirmed the state that was imported from lnd,"
+            + " and to publish an old one would lose the channel's funds. Wait for the peer; only if the import was of"
+            + " lnd's latest database, use closechannel --force --trust_import";
+
     private UnilateralClose() {
     }
 
@@ -195,6 +200,10 @@ public final class UnilateralClose {
     }
 
     public static Decision forceClose(Live state, Link link, Context context, String reason) {
+        if (state.funded().untrustedImport()) {
+            return Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(UNTRUSTED_IMPORT)),
+                    new Effect.Alert("it is not force closed (" + reason + "): " + UNTRUSTED_IMPORT));
+        }
         Bytes transaction = CommitmentTransactions.signedLocal(state.funded().commitments(), context.signer());
         // Where it enters mempools by itself it waits from now on, whether or not anybody tells; unless the peer's is
         // there.
@@ -330,6 +339,10 @@ public final class UnilateralClose {
         Optional<FundingSpend> news = news(state, spend, context);
         if (news.filter(kind -> OnChain.provesLoss(kind, state.funded())).isPresent()) {
             return Disconnection.lost(state, seeing, "the mempool has a later state than we know: data is lost");
+        }
+        if (news.filter(FundingSpend.Ours.class::isInstance).isPresent() && state.funded().untrustedImport()
+                && state.maySignLater()) {
+            return Disconnection.lost(state, seeing, "lnd has published a commitment after the imported state");
         }
         // Only we can have published it, and a failover has lost that. To go on would revoke it.
         if (news.filter(FundingSpend.Ours.class::isInstance).isPresent()

@@ -6,6 +6,7 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentParams;
 import lnhub.protocol.transactions.FundingOutput;
+import lnhub.protocol.transactions.LndKeyPath;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -16,7 +17,7 @@ import lnhub.protocol.units.ShortChannelId;
  * What never changes in a channel. What belongs to a funding output is in {@link Funding}.
  *
  * @param minimumDepth confirmations before its place in the chain counts, and before channel_ready unless zeroConf
- * @param closeScript where a mutual close pays us
+ * @param closeScript of our wallet: where a mutual close pays us, unless lnd has named another upfront shutdown script
  * @param anySegwit whether shutdown scripts of any segwit version were negotiated (option_shutdown_anysegwit)
  * @param aliasOnly whether no HTLC may name it by its short channel id (channel_type option_scid_alias)
  * @param zeroConf whether it is used before its funding confirms (option_zeroconf): the fundee trusts the funder
@@ -52,8 +53,10 @@ public record ChannelParams(ChannelRef ref, Bytes32 channelId, PublicKey localNo
     }
 
     public static ShortChannelId aliasOf(ChannelRef ref) {
-        long random = ByteBuffer.wrap(Hashes.sha256(ref.value().toArray()).toArray()).getLong();
-        return new ShortChannelId(random >>> 2 | NO_BLOCK_YET);
+        return LndKeyPath.of(ref).flatMap(LndKeyPath::alias).orElseGet(() -> {
+            long random = ByteBuffer.wrap(Hashes.sha256(ref.value().toArray()).toArray()).getLong();
+            return new ShortChannelId(random >>> 2 | NO_BLOCK_YET);
+        });
     }
 
     /** Whether it is for us to send update_fee (BOLT 2, "Updating Fees"). */

@@ -152,7 +152,8 @@ public final class Enforcement {
                 || spend.kind() instanceof FundingSpend.MutualClose || spend.kind() instanceof FundingSpend.Unknown)
                 .map(ChainFacts.Spend::transaction).filter(transaction -> !transaction.isEmpty());
         record(new Event.BlocksUndone(fromHeight));
-        if (state.facts().spend().isEmpty() && state.transaction().isEmpty() && !state.lost()) {
+        boolean mayPublish = !state.lost() && (former.isPresent() || !state.funded().untrustedImport());
+        if (state.facts().spend().isEmpty() && state.transaction().isEmpty() && mayPublish) {
             Bytes again = former.orElseGet(() ->
                     CommitmentTransactions.signedLocal(state.funded().commitments(), context.signer()));
             Event closing = new Event.ForceCloseStarted(former.isPresent() ? OnChain.REPEATED

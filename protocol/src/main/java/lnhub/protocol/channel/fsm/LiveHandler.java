@@ -59,6 +59,8 @@ interface LiveHandler extends StateHandler {
             case Command.Abandon abandon -> UnilateralClose.abandon(state(), link, context);
             case Command.FundingWithdrawn gone -> UnilateralClose.withdrawn(state(), link, context, gone.reason());
             case Command.ForceClose close -> UnilateralClose.asked(state(), link, context, close.reason());
+            case Command.TrustImport trust -> funded().untrustedImport()
+                    ? Decision.recorded(link, new Event.ImportTrusted()) : Decision.none(link);
             case Command.DeclareLost lost when state().maySignLater() ->
                     Disconnection.lost(state(), link, lost.reason());
             case Command.NewBlock block -> newBlock(link, context, block.height());

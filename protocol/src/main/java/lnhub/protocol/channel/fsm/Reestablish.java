@@ -90,6 +90,10 @@ final class Reestablish {
             case ReestablishNumbers.WeAreBehind behind -> Disconnection.lost(state, link, behind.reason());
             case ReestablishNumbers.PeerIsBehind old -> throw tooOld(link, old.reason());
             case ReestablishNumbers.Resume overtaken when link.phase() == Link.Phase.TROUBLED -> Decision.none(link);
+            case ReestablishNumbers.Resume resume when state.funded().untrustedImport() -> {
+                Decision trusted = Decision.recorded(link, new Event.ImportTrusted());
+                yield trusted.and(resume((Live) trusted.appliedTo(state), upToDate(link), theirs, resume, context));
+            }
             case ReestablishNumbers.Resume resume -> resume(state, upToDate(link), theirs, resume, context);
         };
     }

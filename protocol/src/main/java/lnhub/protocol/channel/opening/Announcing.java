@@ -10,6 +10,7 @@ import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.crypto.PublicKey;
@@ -105,9 +106,8 @@ public final class Announcing {
             return state;
         }
         Violation.check(funded.params().announced(), "the channel was opened without announce_channel");
-        Bytes32 hash = GossipSigning.signedHash(unsigned(state, context));
-        Violation.check(Secp256k1.verify(hash, message.nodeSignature(), funded.params().remoteNodeId())
-                && Secp256k1.verify(hash, message.bitcoinSignature(), funded.funding().remoteKey()),
+        Violation.check(isSignedByPeer(funded.commitments(), context.chainHash(),
+                new Funding.Announcement(message.nodeSignature(), message.bitcoinSignature())),
                 "invalid signature in announcement_signatures");
         if (funded.funding().remoteAnnouncement().isPresent()) {
             return state;
@@ -118,31 +118,40 @@ public final class Announcing {
         return new Normal(funded.announced(half));
     }
 
+    /** Whether this is the peer's half of the channel's announcement. */
+    public static boolean isSignedByPeer(Commitments channel, Bytes32 chainHash, Funding.Announcement half) {
+        Bytes32 hash = GossipSigning.signedHash(announcement(channel, chainHash, NONE, NONE, NONE, NONE));
+        return Secp256k1.verify(hash, half.nodeSignature(), channel.params().remoteNodeId())
+                && Secp256k1.verify(hash, half.bitcoinSignature(), channel.funding().remoteKey());
+    }
+
     private static boolean weAreNode1(ChannelParams params) {
         return params.localNodeId().compareTo(params.remoteNodeId()) < 0;
     }
 
     private static ChannelAnnouncement unsigned(Normal state, Context context) {
-        return announcement(state, context, NONE, NONE, NONE, NONE);
+        return announcement(state.funded().commitments(), context.chainHash(), NONE, NONE, NONE, NONE);
     }
 
     private static ChannelAnnouncement complete(Normal state, Funding.Announcement half, Context context) {
         ChannelAnnouncement unsigned = unsigned(state, context);
         Signature node = context.nodeKey().signChannelAnnouncement(unsigned);
         Signature funding = context.signer().signAnnouncement(unsigned);
-        return weAreNode1(state.funded().params())
-                ? announcement(state, context, node, half.nodeSignature(), funding, half.bitcoinSignature())
-                : announcement(state, context, half.nodeSignature(), node, half.bitcoinSignature(), funding);
+        Commitments channel = state.funded().commitments();
+        Bytes32 chain = context.chainHash();
+        return weAreNode1(channel.params())
+                ? announcement(channel, chain, node, half.nodeSignature(), funding, half.bitcoinSignature())
+                : announcement(channel, chain, half.nodeSignature(), node, half.bitcoinSignature(), funding);
     }
 
-    private static ChannelAnnouncement announcement(Normal state, Context context, Signature node1, Signature node2,
-            Signature bitcoin1, Signature bitcoin2) {
-        ChannelParams params = state.funded().params();
+    private static ChannelAnnouncement announcement(Commitments channel, Bytes32 chainHash, Signature node1,
+            Signature node2, Signature bitcoin1, Signature bitcoin2) {
+        ChannelParams params = channel.params();
         boolean first = weAreNode1(params);
-        PublicKey localFunding = state.funded().funding().localKey();
-        PublicKey remoteFunding = state.funded().funding().remoteKey();
-        return new ChannelAnnouncement(node1, node2, bitcoin1, bitcoin2, Features.EMPTY, context.chainHash(),
-                state.funded().shortChannelId().orElseThrow(),
+        PublicKey localFunding = channel.funding().localKey();
+        PublicKey remoteFunding = channel.funding().remoteKey();
+        return new ChannelAnnouncement(node1, node2, bitcoin1, bitcoin2, Features.EMPTY, chainHash,
+                channel.funding().shortChannelId().orElseThrow(),
                 first ? params.localNodeId() : params.remoteNodeId(),
                 first ? params.remoteNodeId() : params.localNodeId(),
                 first ? localFunding : remoteFunding, first ? remoteFunding : localFunding, Bytes.EMPTY);
