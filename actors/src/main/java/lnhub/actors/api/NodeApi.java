@@ -220,9 +220,18 @@ public interface NodeApi extends NodeParts {
      * @param force publishes our commitment, asking nobody
      * @param highestPerKw for which the peer may ask
      * @param noWait whether {@link CloseUpdate.Begun} is wanted as the first update
+     * @param trustImport with {@code force}: also if the peer has not confirmed the state that was imported from lnd
      */
     record CloseChannel(OutPoint channelPoint, boolean force, OptionalInt feeratePerKw,
-            Optional<String> deliveryAddress, OptionalInt highestPerKw, boolean noWait) {
+            Optional<String> deliveryAddress, OptionalInt highestPerKw, boolean noWait, boolean trustImport) {
+        public CloseChannel(OutPoint channelPoint, boolean force, OptionalInt feeratePerKw,
+                Optional<String> deliveryAddress, OptionalInt highestPerKw, boolean noWait) {
+            this(channelPoint, force, feeratePerKw, deliveryAddress, highestPerKw, noWait, false);
+        }
+
+        public CloseChannel trustingImport() {
+            return new CloseChannel(channelPoint, force, feeratePerKw, deliveryAddress, highestPerKw, noWait, true);
+        }
     }
 
     sealed interface CloseUpdate {

@@ -192,6 +192,10 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             timers.startSingleTimer(new TooLate(), BEGUN_WITHIN);
         }
         if (asked) {
+            if (request.trustImport() && now instanceof Live live && live.funded().untrustedImport()) {
+                services.channels().entities().apply(channel.ref())
+                        .tell(new ChannelCommand.Tell(new Command.TrustImport()));
+            }
             Command command = request.force() ? new Command.ForceClose(OnChain.BY_OPERATOR)
                     : new Command.Close(request.feeratePerKw(), request.highestPerKw(),
                             deliveryScript(services, request));
@@ -256,6 +260,7 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
     private static void check(ApiServices services, CloseChannel request, Live state) {
         Refusals.check(!request.force() || request.feeratePerKw().isEmpty(), "the fee of a commitment transaction is "
                 + "fixed by its signatures; the node adds to it by itself where a deadline asks for that");
+        Refusals.check(request.force() || !request.trustImport(), "only a force close can trust an import");
         ChosenFeerate.check(request.feeratePerKw(), services.chain().view());
         if (!request.force() && hasOtherLimit(request, state)) {
             ChosenFeerate.checkLimit(request.highestPerKw(), services.chain().view());

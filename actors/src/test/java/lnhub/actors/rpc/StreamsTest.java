@@ -18,6 +18,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Live;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.units.Bytes;
@@ -232,6 +233,18 @@ class StreamsTest extends HubFixture {
             assertThat(closed.settledSat()).isEqualTo(1_000);
             assertThat(closed.shortChannelId()).contains(TestStates.id(1));
         });
+    }
+
+    @Test
+    void anImportIsTrustedBeforeItIsClosedByForce() throws Exception {
+        Live open = (Live) TestStates.normal(1);
+        hub.show(1, ChannelState.NEW.apply(new Event.Imported(open.funded().commitments(), Optional.empty(), 0)));
+        hub.api.closeChannel(close(1, true).trustingImport(), closing);
+
+        assertThat(hub.channel.expectMessageClass(ChannelCommand.Tell.class).command())
+                .isInstanceOf(Command.TrustImport.class);
+        assertThat(hub.channel.expectMessageClass(ChannelCommand.Ask.class).command())
+                .isInstanceOf(Command.ForceClose.class);
     }
 
     @Test

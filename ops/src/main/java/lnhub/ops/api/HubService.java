@@ -1,9 +1,11 @@
 package lnhub.ops.api;
 
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.NodeApi.CloseUpdate;
 import lnhub.ops.hubrpc.ChannelBalancesMsatRequest;
 import lnhub.ops.hubrpc.ChannelBalancesMsatResponse;
 import lnhub.ops.hubrpc.CommitVersionRequest;
@@ -19,6 +21,8 @@ import lnhub.ops.hubrpc.SendCoinsRequest;
 import lnhub.ops.hubrpc.SendManyRequest;
 import lnhub.ops.hubrpc.StatsRequest;
 import lnhub.ops.hubrpc.StatsResponse;
+import lnhub.ops.lnrpc.CloseChannelRequest;
+import lnhub.ops.lnrpc.CloseStatusUpdate;
 import lnhub.ops.lnrpc.SendCoinsResponse;
 import lnhub.ops.lnrpc.SendManyResponse;
 import lnhub.ops.metrics.HubMetrics;
@@ -83,6 +87,13 @@ final class HubService extends HubGrpc.HubImplBase {
                     + " is repeated");
         }
         return requestId;
+    }
+
+    @Override
+    public void closeTrustingImport(CloseChannelRequest request, StreamObserver<CloseStatusUpdate> caller) {
+        Answers.<CloseUpdate, CloseStatusUpdate>many(caller, updates -> node.closeChannel(
+                ChannelRequests.close(request, Requests.knownFeeWithin(node)).trustingImport(), updates),
+                update -> Optional.of(ChannelMessages.closing(update)));
     }
 
     @Override

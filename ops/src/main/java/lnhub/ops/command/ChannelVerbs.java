@@ -257,6 +257,9 @@ final class ChannelVerbs {
         private String chanPoint;
         @Option(names = "--force", description = "publish our commitment: our share comes back only after a delay")
         private boolean force;
+        @Option(names = "--trust_import", description = "with --force: also if the peer has not confirmed the state"
+                + " imported from lnd. If that was an old copy, the channel's funds are lost")
+        private boolean trustImport;
         @Option(names = "--block", description = "wait until the closing transaction is confirmed")
         private boolean block;
         @Option(names = "--sat_per_vbyte",
@@ -271,7 +274,8 @@ final class ChannelVerbs {
 
         @Override
         int ask(NodeClient node) {
-            Iterator<CloseStatusUpdate> updates = node.lightning().closeChannel(request());
+            Iterator<CloseStatusUpdate> updates = trustImport ? node.hub().closeTrustingImport(request())
+                    : node.lightning().closeChannel(request());
             while (updates.hasNext()) {
                 CloseStatusUpdate update = updates.next();
                 if (update.hasClosePending() && block) {

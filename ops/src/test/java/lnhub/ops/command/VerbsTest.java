@@ -149,6 +149,9 @@ class VerbsTest extends VerbsFixture {
                 .isEqualTo(FakeNode.FUNDING_TEXT);
         assertThat(json("closechannel", "--chan_point", FakeNode.FUNDING_TEXT + ":1", "--force")).isNotEmpty();
         assertThat(node.last(NodeApi.CloseChannel.class).force()).isTrue();
+        assertThat(node.last(NodeApi.CloseChannel.class).trustImport()).isFalse();
+        assertThat(json("closechannel", FakeNode.FUNDING_TEXT, "1", "--force", "--trust_import")).isNotEmpty();
+        assertThat(node.last(NodeApi.CloseChannel.class).trustImport()).isTrue();
         JsonNode pending = json("pendingchannels");
         assertThat(pending.path("total_limbo_balance").asText()).isEqualTo("90000");
         assertThat(pending.path("pending_force_closing_channels").path(0).path("blocks_til_maturity").asInt())
