@@ -72,7 +72,7 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /** Once the embedded database has made its file, which has the preimages of invoices. */
-    void shutJournal() {
+    public void shutJournal() {
         shut(JOURNAL);
     }
 
@@ -124,9 +124,14 @@ public final class DataFolder implements AutoCloseable {
         return !Files.notExists(folder.resolve(SEED), LinkOption.NOFOLLOW_LINKS);
     }
 
+    /** The same of the embedded database. */
+    public static boolean hasJournal(Path folder) {
+        return !Files.notExists(folder.resolve(JOURNAL));
+    }
+
     /** @throws IOException when a node has run here, whose seed a new one must not take the place of */
     public static void requireNoJournal(Path folder) throws IOException {
-        if (!Files.notExists(folder.resolve(JOURNAL))) {
+        if (hasJournal(folder)) {
             throw new IOException(folder.resolve(SEED)
                     + " is missing, but the folder has a journal: restore the mnemonic of that node");
         }

@@ -5,12 +5,13 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool.PoolInitializationException;
 import java.sql.SQLException;
 import java.time.Duration;
+import lnhub.node.config.NodeConfig;
 import lnhub.persistence.journal.JournalConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Waits for a database that comes later than the node: a standby takes over, or both machines have just started. */
-final class DatabaseStartup {
+public final class DatabaseStartup {
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseStartup.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     /** SQL's class of failed connections; PostgreSQL's own for one that starts or stops. */
@@ -22,8 +23,18 @@ final class DatabaseStartup {
     private DatabaseStartup() {
     }
 
+    /** The settings of the node's database, for {@link #open}. */
+    public static Config settings(NodeConfig config, Config raw) {
+        Config journal = switch (config.journal().kind()) {
+            case H2 -> JournalConfig.h2(config.dataFolder());
+            case POSTGRES -> JournalConfig.postgres(config.journal().url(), config.journal().user(),
+                    config.journal().password());
+        };
+        return journal.withFallback(raw).resolve();
+    }
+
     /** @throws IllegalStateException when it refuses us, or does not answer {@code within} that time */
-    static HikariDataSource open(Config journal, int connections, Duration within) throws InterruptedException {
+    public static HikariDataSource open(Config journal, int connections, Duration within) throws InterruptedException {
         long began = System.nanoTime();
         boolean said = false;
         while (true) {

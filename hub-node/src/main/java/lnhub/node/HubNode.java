@@ -46,11 +46,13 @@ import lnhub.node.bitcoind.LastFeeRates;
 import lnhub.node.config.LogLevels;
 import lnhub.node.config.Networks;
 import lnhub.node.config.NodeConfig;
+import lnhub.node.lnd.ImportedIdentity;
 import lnhub.node.membership.ChainLag;
 import lnhub.node.membership.ClusterTransport;
 import lnhub.node.membership.DatabaseEpoch;
 import lnhub.node.membership.Membership;
 import lnhub.node.membership.VersionWatch;
+import lnhub.node.seed.LndKeyFile;
 import lnhub.node.seed.Passphrase;
 import lnhub.node.transport.Knock;
 import lnhub.node.transport.LightningTransport;
@@ -62,7 +64,6 @@ import lnhub.ops.api.ApiServer;
 import lnhub.ops.api.ProcessControl;
 import lnhub.ops.page.DatabaseCheck;
 import lnhub.ops.rest.HealthServer;
-import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.journal.JournalTrial;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.tables.Compaction;
@@ -75,6 +76,7 @@ import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.signer.LocalNodeSigner;
+import lnhub.protocol.signer.NodeKeys;
 import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
@@ -142,7 +144,8 @@ public final class HubNode implements RunningNode {
     }
 
     private void run(NodeConfig config, Config raw) throws Exception {
-        Config journal = ClusterTransport.akka(config.cluster()).withFallback(journal(config, raw)).resolve();
+        Config journal = ClusterTransport.akka(config.cluster()).withFallback(DatabaseStartup.settings(config, raw))
+                .resolve();
         if (config.health().isPresent()) {
             own(HealthServer.start(config.health().get(), () -> !lifetime.isStopping() && ready.getAsBoolean()));
         }
@@ -150,12 +153,15 @@ public final class HubNode implements RunningNode {
         SecureRandom random = new SecureRandom();
         DataFolder folder = own(DataFolder.open(config.dataFolder()));
         NodeSeed seed = folder.seed(random, Passphrase.of(config.passphraseFile()));
-        NodeSigner signer = new LocalNodeSigner(seed.nodeKey());
-        nodeId = signer.nodeId();
         Networks network = Networks.of(config.network());
+        NodeKeys keys = new NodeKeys(seed, LndKeyFile.read(folder.path(), seed).map(LndKeyFile::rootKey),
+                network.isMainnet());
+        NodeSigner signer = new LocalNodeSigner(keys.nodeKey());
+        nodeId = signer.nodeId();
         HikariDataSource tables = own(DatabaseStartup.open(journal, TABLE_CONNECTIONS, DATABASE_WITHIN));
         folder.shutJournal();
         DatabaseEpoch.refuseEmpty(folder.path(), tables, config.journal().olderDatabase());
+        ImportedIdentity imported = ImportedIdentity.check(tables, keys, config);
         prepareTables(tables, network);
         DataFolder.ProcessId process = folder.newProcess();
         Membership membership = membership(config, process, journal);
@@ -168,6 +174,7 @@ public final class HubNode implements RunningNode {
         BitcoindChain chain = own(new BitcoindChain(network.chainConfig(config.chain()), feeRates::keep));
         ChainView view = view(chain, feeRates, config);
 
+        imported.markStarted();
         system = actorSystem(journal, process, epoch, config, seed);
         Wallet wallet = own(SharedWallet.start(Adapter.toTyped(system), new NodeWallet(config, folder, seed, chain,
                 tables, membership::isListed, this::walletChanged).setup(this::outOfDate)));
@@ -176,8 +183,8 @@ public final class HubNode implements RunningNode {
         if (config.cluster().enabled()) {
             membership.inCluster(system);
         }
-        NodeSettings settings = network.settings(config);
-        assembly = new NodeAssembly(Adapter.toTyped(system), settings, seed, signer, random, chain, view, wallet,
+        NodeSettings settings = imported.named(network.settings(config));
+        assembly = new NodeAssembly(Adapter.toTyped(system), settings, keys, signer, random, chain, view, wallet,
                 tables, acceptor -> own(new LightningTransport(signer, acceptor, TransportSettings.DEFAULT, random)
                         .through(config.peers().tor()).yielding(membership::mayBeReplaced)),
                 epoch::isLost, this::blind, membership::mayBeReplaced,
@@ -314,15 +321,6 @@ public final class HubNode implements RunningNode {
                 ServerNames.of(config.api().names(), config.api().isOpen()), seed::secret,
                 new DatabaseKeyIds(tables, config.cluster().enabled()))).plaintextHere(config.api().plaintextHere())
                 .pageHere(config.api().isOnlyHere());
-    }
-
-    private Config journal(NodeConfig config, Config raw) {
-        Config journal = switch (config.journal().kind()) {
-            case H2 -> JournalConfig.h2(config.dataFolder());
-            case POSTGRES -> JournalConfig.postgres(config.journal().url(), config.journal().user(),
-                    config.journal().password());
-        };
-        return journal.withFallback(raw).resolve();
     }
 
     private void prepareTables(HikariDataSource tables, Networks network) throws SQLException {

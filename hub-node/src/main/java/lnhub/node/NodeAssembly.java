@@ -22,8 +22,8 @@ import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
 import lnhub.actors.services.NodeFacts;
 import lnhub.actors.wallet.FeeReserveRule;
-import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.signer.NodeKeys;
 import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
@@ -39,7 +39,7 @@ final class NodeAssembly {
     private final Transport transport;
     private final NodeActors actors;
 
-    NodeAssembly(ActorSystem<?> system, NodeSettings settings, NodeSeed seed, NodeSigner nodeSigner,
+    NodeAssembly(ActorSystem<?> system, NodeSettings settings, NodeKeys keys, NodeSigner nodeSigner,
             SecureRandom random, Chain chain, ChainView view, Wallet wallet, HikariDataSource tables,
             Function<Transport.Acceptor, Transport> transports, Predicate<ChannelRef> lost,
             Consumer<Throwable> blind, BooleanSupplier mayBeReplaced, FeeReserveRule feeReserve) throws SQLException {
@@ -48,7 +48,7 @@ final class NodeAssembly {
         this.view = view;
         this.wallet = wallet;
         this.transport = transports.apply(connection -> accept(connection));
-        this.actors = new NodeActors(system, settings, seed, nodeSigner, new NodeActors.Outside(chain, view, wallet,
+        this.actors = new NodeActors(system, settings, keys, nodeSigner, new NodeActors.Outside(chain, view, wallet,
                 transport, tables, random, lost, blind, mayBeReplaced, feeReserve));
         wallet.feeReserve(() -> feeReserve.sat(actors.directory(), 0));
     }

@@ -128,8 +128,8 @@ import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.onion.RouteBlinding;
+import lnhub.protocol.signer.NodeKeys;
 import lnhub.protocol.signer.NodeSigner;
-import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -157,7 +157,7 @@ public final class NodeActors {
 
     private final ActorSystem<?> system;
     private final NodeSettings settings;
-    private final NodeSeed seed;
+    private final NodeKeys keys;
     private final NodeSigner nodeSigner;
     private final PublicKey nodeId;
     private final Awakening awakening;
@@ -209,11 +209,12 @@ public final class NodeActors {
      * Entities that are remembered wake up once the system has joined its cluster: all kinds must be known by then.
      * Blocks.
      */
-    public NodeActors(ActorSystem<?> system, NodeSettings settings, NodeSeed seed, NodeSigner nodeSigner,
+    public NodeActors(ActorSystem<?> system, NodeSettings settings, NodeKeys keys, NodeSigner nodeSigner,
             Outside outside) throws SQLException {
         this.system = system;
         this.settings = settings;
-        this.seed = seed;
+        this.keys = keys;
+        NodeSeed seed = keys.seed();
         this.outside = outside;
         this.nodeSigner = nodeSigner;
         this.nodeId = nodeSigner.nodeId();
@@ -409,8 +410,7 @@ public final class NodeActors {
     }
 
     public ChannelSigner signer(ChannelRef ref) {
-        Bytes path = ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE);
-        return new LocalChannelSigner(ChannelKeys.derive(seed, path));
+        return new LocalChannelSigner(keys.channelKeys(ref));
     }
 
     public void tell(ChannelRef ref, Command command) {

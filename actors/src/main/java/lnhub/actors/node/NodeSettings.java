@@ -41,6 +41,12 @@ public record NodeSettings(String alias, int rgbColor, List<String> addresses, B
                 signDelay, heartbeat, gossipInterval, clock, FeeSettings.DEFAULT, clock, Set.of(), false);
     }
 
+    public NodeSettings named(String otherAlias, int otherColor) {
+        return new NodeSettings(otherAlias, otherColor, addresses, chainHash, network, channels, relay, forwardLimits,
+                interceptorRequired, tick, signDelay, heartbeat, gossipInterval, clock, fees, feeClock, zeroConfPeers,
+                zeroFeeCommitments);
+    }
+
     /** What it says of itself until it is told otherwise. */
     NodePortrait portrait() {
         return new NodePortrait(alias, rgbColor, addresses);

@@ -77,10 +77,14 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
                 .onFailure(SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(10), 0.2));
     }
 
+    public static String persistenceId(PublicKey nodeId) {
+        return PersistenceId.of(Entities.PEER.name(), nodeId.toHex()).id();
+    }
+
     private PeerEntity(PublicKey nodeId, PeerServices services, Entities entities,
             ActorContext<PeerCommand> context, TimerScheduler<PeerCommand> timers,
             Consumer<ActorRef<PeerCommand>> passivate, Backlog<PeerCommand, PeerEvent, PeerState> backlog) {
-        super(PersistenceId.of(Entities.PEER.name(), nodeId.toHex()));
+        super(PersistenceId.ofUniqueId(persistenceId(nodeId)));
         this.nodeId = nodeId;
         this.services = services;
         this.entities = entities;

@@ -177,6 +177,7 @@ final class BackupCalls implements ChannelBackupApi {
     @Override
     public CompletionStage<Integer> restore(List<Bytes> backups) {
         List<SavedChannel> channels = backups.stream().flatMap(backup -> open(backup).stream()).toList();
+        channels.forEach(this::requireOwn);
         return states(channels).thenCompose(before -> {
             List<SavedChannel> lost = channels.stream()
                     .filter(channel -> isForgotten(before.get(channel.ref()))).toList();
@@ -195,6 +196,16 @@ final class BackupCalls implements ChannelBackupApi {
                         (int) after.values().stream().filter(Live.class::isInstance).count());
             });
         });
+    }
+
+    /** The seed opens the backup, but a node that has moved in from lnd has its id from lnd's root key. */
+    private void requireOwn(SavedChannel channel) {
+        PublicKey owner = channel.params().localNodeId();
+        if (!owner.equals(services.facts().nodeId())) {
+            throw Refusals.precondition("the backup is of node " + owner + ", and this is " + services.facts().nodeId()
+                    + ". If that node had moved in from lnd, stop this one, run \"hub import-lnd key\", and restore"
+                    + " into an empty database");
+        }
     }
 
     /** The peers know us, and may never dial: where they are is told again with each restoration. */

@@ -54,7 +54,6 @@ import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.limits.ChannelPolicy;
-import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -244,7 +243,7 @@ class FailedMoveTest extends ProcessesFixture {
                         ? (Subscription) () -> { } : new CompletableFuture<>());
         ChainView view = new ChainView(new Tip(600, Bytes32.ZEROES), new FeeRates(new TreeMap<>(Map.of(6, 1_000)), 253),
                 InstantSource.system(), Duration.ofHours(1));
-        NodeActors actors = new NodeActors(system, settings(), NodeSeed.of(TestStates.bytes32(2).toBytes()),
+        NodeActors actors = new NodeActors(system, settings(), TestStates.KEYS,
                 TestStates.NODE_SIGNER,
                 new NodeActors.Outside(silent, view, new FakeWallet(), null, database, new SecureRandom(),
                         ref -> false, blind -> { }, () -> false, (_, _) -> 0));

@@ -12,14 +12,19 @@ import lnhub.actors.api.ChannelBackupApi.Backups;
 import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.NodeApi.Refused.Code;
 import lnhub.actors.backup.BackupParts;
+import lnhub.actors.backup.ChannelSeal;
+import lnhub.actors.backup.SavedChannel;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.node.NodeRegistry;
 import lnhub.actors.peer.TestConnection;
+import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.DataLost;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -193,6 +198,19 @@ class BackupCallsTest {
             hub.awake = false;
             hub.database.close();
             assertRefused(hub.api.channelBackups().backups(), Code.UNAVAILABLE, "the database does not answer");
+        }
+    }
+
+    @Test
+    void theBackupOfANodeFromLndIsRefusedWithoutItsRootKey() throws Exception {
+        ChannelParams own = TestStates.params(1);
+        ChannelParams other = new ChannelParams(own.ref(), own.channelId(), TestStates.PEER, own.remoteNodeId(), true,
+                true, own.format(), own.local(), own.remote(), 3, true, own.closeScript());
+        Bytes backup = new ChannelSeal(new KryoCodec(NodeRegistry.create()), TestStates.bytes32(6))
+                .seal(List.of(new SavedChannel(other, TestStates.output(1), Optional.empty(), 400, List.of())));
+        try (TestHub hub = start("hub")) {
+            assertThatThrownBy(() -> hub.api.channelBackups().restore(List.of(backup))).isInstanceOf(Refused.class)
+                    .hasMessageContaining("import-lnd key");
         }
     }
 

@@ -27,7 +27,6 @@ import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.limits.ChannelPolicy;
-import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.Features;
@@ -95,7 +94,7 @@ class ChannelNotReadSinceTheStartTest {
                         ? (Subscription) () -> { } : new CompletableFuture<>());
         ChainView view = new ChainView(FakeChain.tipAt(FakeChain.HEIGHT), FakeChain.RATES, InstantSource.system(),
                 Duration.ofHours(1));
-        return new NodeActors(kit.system(), SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()),
+        return new NodeActors(kit.system(), SETTINGS, TestStates.KEYS,
                 TestStates.NODE_SIGNER,
                 new NodeActors.Outside(silent, view, new FakeWallet(), null, tables, new SecureRandom(), ref -> false,
                         blind -> { }, () -> false, (_, _) -> 0));

@@ -38,7 +38,6 @@ import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.limits.ChannelPolicy;
-import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
@@ -117,7 +116,7 @@ class ChannelsInAnOutageTest {
                         ? (Subscription) () -> { } : new CompletableFuture<>());
         ChainView view = new ChainView(FakeChain.tipAt(FakeChain.HEIGHT), FakeChain.RATES, InstantSource.system(),
                 Duration.ofHours(1));
-        return new NodeActors(kit.system(), SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()),
+        return new NodeActors(kit.system(), SETTINGS, TestStates.KEYS,
                 TestStates.NODE_SIGNER,
                 new NodeActors.Outside(silent, view, new FakeWallet(), null, tables, new SecureRandom(), ref -> false,
                         blind -> { }, () -> false, (_, _) -> 0));

@@ -35,7 +35,6 @@ import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.limits.ChannelPolicy;
-import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.units.Bytes;
 import lnhub.routing.forward.ForwardLimits;
@@ -96,7 +95,7 @@ class NodeLooksAfterOpeningsTest {
             Schema.migrate(database);
             Cluster cluster = Cluster.get(kit.system());
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
-            new NodeActors(kit.system(), SETTINGS, NodeSeed.of(TestStates.bytes32(2).toBytes()), TestStates.NODE_SIGNER,
+            new NodeActors(kit.system(), SETTINGS, TestStates.KEYS, TestStates.NODE_SIGNER,
                     new NodeActors.Outside(
                     silentChain(), view, planted.apply(wallet), null, database, new SecureRandom(), ref -> false,
                     blind -> { }, () -> false, (_, _) -> 0));

@@ -32,7 +32,6 @@ import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.limits.ChannelPolicy;
-import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.routing.forward.ForwardLimits;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +73,7 @@ class StartWithAClockThatIsAheadTest {
             Schema.migrate(database);
             Cluster cluster = Cluster.get(kit.system());
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
-            new NodeActors(kit.system(), settings, NodeSeed.of(TestStates.bytes32(2).toBytes()), TestStates.NODE_SIGNER,
+            new NodeActors(kit.system(), settings, TestStates.KEYS, TestStates.NODE_SIGNER,
                     new NodeActors.Outside(
                     silent, view, new FakeWallet(), null, database, new SecureRandom(), ref -> false, blind -> { },
                     () -> false, (_, _) -> 0));

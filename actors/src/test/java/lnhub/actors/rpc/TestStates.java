@@ -24,6 +24,7 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.onion.FailureOnion;
 import lnhub.protocol.signer.LocalNodeSigner;
+import lnhub.protocol.signer.NodeKeys;
 import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.ChannelKeys;
@@ -41,6 +42,7 @@ public final class TestStates {
     public static final PublicKey NODE = key(1);
     /** Of {@link #NODE}; no seed gives its key. */
     public static final NodeSigner NODE_SIGNER = new LocalNodeSigner(PrivateKey.wrap(bytes32(1).toArray()));
+    public static final NodeKeys KEYS = new NodeKeys(NodeSeed.of(bytes32(2).toBytes()), Optional.empty(), false);
     public static final PublicKey PEER = key(2);
     public static final long CAPACITY_SAT = 1_000_000;
     static final long PUSHED_MSAT = 100_000_000;

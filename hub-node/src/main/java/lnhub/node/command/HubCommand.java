@@ -45,6 +45,8 @@ public final class HubCommand implements Runnable {
         Verbs.cluster().forEach(cluster::addSubcommand);
         CommandLine importLnd = new CommandLine(new ImportLndCommand());
         importLnd.addSubcommand(new ImportLndCheck());
+        importLnd.addSubcommand(new ImportLndRun());
+        importLnd.addSubcommand(new ImportLndUndo());
         importLnd.addSubcommand(new ImportLndKey());
         importLnd.addSubcommand(new ImportLndSweep());
         CommandLine hub = toStart(nodes)

@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import lnhub.node.DataFolder;
 import lnhub.node.config.NodeConfig;
@@ -65,11 +67,22 @@ final class NodeFolderOptions {
                 throw new IOException(seedFile + " does not exist: say with --data-folder where the node's data are,"
                         + " or make them with \"hub init\"");
             }
-            seed = SeedFile.read(seedFile).open(Passphrase.of(
-                    passphraseFile.or(() -> settingsFile().flatMap(_ -> config().passphraseFile())),
+            seed = SeedFile.read(seedFile).open(Passphrase.of(passphraseFile(),
                     () -> Terminal.ofProcess().or(Terminal::besideInput)));
         }
         return seed;
+    }
+
+    /** The arguments with which "hub init" makes this folder's seed. The settings are read again afterwards. */
+    String[] forInit(String network) {
+        List<String> arguments = new ArrayList<>(List.of("--data-folder", folder().toString(), "--network", network));
+        passphraseFile().ifPresent(path -> arguments.addAll(List.of("--passphrase-file", path.toString())));
+        raw = null;
+        return arguments.toArray(String[]::new);
+    }
+
+    private Optional<Path> passphraseFile() {
+        return passphraseFile.or(() -> settingsFile().flatMap(_ -> config().passphraseFile()));
     }
 
     private Path namedFolder() {

@@ -173,6 +173,11 @@ public final class DatabaseEpoch implements AutoCloseable {
         }
     }
 
+    /** Whether a process has worked with a database from this data folder. */
+    public static boolean hasRunIn(Path folder) {
+        return !Files.notExists(folder.resolve(FILE), LinkOption.NOFOLLOW_LINKS);
+    }
+
     /** A row is retired only when it is certain that the file does not name it. */
     private static void replace(Path file, DataSource tables, Noted before, Noted now)
             throws IOException, SQLException {

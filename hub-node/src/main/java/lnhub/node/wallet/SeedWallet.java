@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Unspent;
@@ -116,6 +117,16 @@ public final class SeedWallet implements Wallet, FeeUtxos {
     @Override
     public CompletionStage<String> closingAddress() {
         return CompletableFuture.completedFuture(Branch.CLOSING).thenApply(coins::takeScript).thenApply(this::address);
+    }
+
+    /**
+     * Closing scripts for channels that exist before the wallet does. They are taken from the end of those that every
+     * wallet of the account watches, so that new channels get others.
+     */
+    public static List<Bytes> closingScripts(DeterministicKey account, int count) {
+        WalletKeys keys = new WalletKeys(account);
+        keys.advance(Branch.CLOSING, Math.max(0, WalletKeys.CLOSING_KEYS - count));
+        return Stream.generate(() -> keys.takeNext(Branch.CLOSING)).limit(count).toList();
     }
 
     private String address(Bytes script) {

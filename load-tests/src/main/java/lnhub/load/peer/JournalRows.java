@@ -15,16 +15,13 @@ import lnhub.node.sandbox.processes.LocalCluster;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.persistence.kryo.KryoCodec;
-import lnhub.persistence.kryo.KryoRegistry;
+import lnhub.persistence.tables.JournalWriter;
 import lnhub.persistence.tables.Release;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
 
 /** A hub's journal, past the hub. It is written to only for entities that the hub has not heard of yet. */
 public final class JournalRows {
-    private static final String INSERT = "INSERT INTO event_journal (persistence_id, sequence_number, writer, "
-            + "write_timestamp, adapter_manifest, event_ser_id, event_ser_manifest, event_payload) "
-            + "VALUES (?, ?, 'load-tests', ?, '', ?, ?, ?)";
     /** Of each channel its last snapshot, and the events after that. One statement sees one moment. */
     private static final String CHANNELS = """
             WITH latest AS (SELECT persistence_id, MAX(sequence_number) AS upto FROM snapshot GROUP BY persistence_id)
@@ -42,10 +39,6 @@ public final class JournalRows {
 
     private final LocalCluster.Database database;
     private final KryoCodec codec = new KryoCodec(NodeRegistry.create());
-
-    /** @param number counts the entity's events from 1 */
-    record Row(String persistenceId, long number, Object event) {
-    }
 
     /** @param database of PostgreSQL; the hub may run */
     public JournalRows(LocalCluster.Database database) {
@@ -103,23 +96,12 @@ public final class JournalRows {
     }
 
     /** All or none. */
-    void write(List<Row> rows) throws SQLException {
-        long now = System.currentTimeMillis();
+    void write(List<JournalWriter.Row> rows) throws SQLException {
         // The hub may still be the former release.
         KryoCodec writer = new KryoCodec(NodeRegistry.create(new ClusterVersion(Release.OWN.oldestClusterVersion())));
-        try (Connection connection = connect(); PreparedStatement insert = connection.prepareStatement(INSERT)) {
+        try (Connection connection = connect()) {
             connection.setAutoCommit(false);
-            for (Row row : rows) {
-                KryoRegistry.Entry type = writer.registry().entry(row.event.getClass());
-                insert.setString(1, row.persistenceId);
-                insert.setLong(2, row.number);
-                insert.setLong(3, now);
-                insert.setInt(4, AkkaKryoSerializer.IDENTIFIER);
-                insert.setString(5, type.id() + "." + writer.registry().writtenVersion(type));
-                insert.setBytes(6, writer.encode(row.event));
-                insert.addBatch();
-            }
-            insert.executeBatch();
+            JournalWriter.write(connection, writer, rows);
             connection.commit();
         }
     }

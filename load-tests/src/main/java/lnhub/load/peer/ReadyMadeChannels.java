@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import lnhub.actors.peer.PeerEvent;
+import lnhub.persistence.tables.JournalWriter;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
@@ -29,7 +30,7 @@ public final class ReadyMadeChannels {
     private final Crowd crowd;
     private final NodeSeed hub;
     private final JournalRows journal;
-    private final List<JournalRows.Row> unwritten = new ArrayList<>();
+    private final List<JournalWriter.Row> unwritten = new ArrayList<>();
 
     /** @param hub its seed: its keys are in the funding outputs */
     public ReadyMadeChannels(Crowd crowd, NodeSeed hub, JournalRows journal) {
@@ -112,10 +113,10 @@ public final class ReadyMadeChannels {
         }
 
         /** The peer's entity knows the channel before that is awake. */
-        List<JournalRows.Row> rows() {
+        List<JournalWriter.Row> rows() {
             ChannelParams params = ours.opened().resultNow().funded().params();
-            return List.of(new JournalRows.Row("channel|" + ref.toHex(), 1, new Event.Recorded(List.copyOf(events))),
-                    new JournalRows.Row("peer|" + peer.nodeId().toHex(), number + 1,
+            return List.of(new JournalWriter.Row("channel|" + ref.toHex(), 1, new Event.Recorded(List.copyOf(events))),
+                    new JournalWriter.Row("peer|" + peer.nodeId().toHex(), number + 1,
                             new PeerEvent.ChannelBegun(ref, params.channelId())));
         }
 

@@ -1,5 +1,6 @@
 package lnhub.persistence.tables;
 
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -52,10 +53,13 @@ public final class ChannelDirectory {
 
     /** Adds or replaces, unless a newer revision is there. */
     public void put(Listing listing) throws SQLException {
-        Sql.transaction(dataSource, connection -> Sql.put(connection, TABLE, listing.entityId(),
-                listing.revision(), listing.channelId().unsafeArray(),
+        Sql.transaction(dataSource, connection -> put(connection, listing));
+    }
+
+    static boolean put(Connection connection, Listing listing) throws SQLException {
+        return Sql.put(connection, TABLE, listing.entityId(), listing.revision(), listing.channelId().unsafeArray(),
                 listing.peer().unsafeArray(), listing.shortChannelId().map(ShortChannelId::value).orElse(null),
-                listing.capacitySat(), listing.state(), listing.closed()));
+                listing.capacitySat(), listing.state(), listing.closed());
     }
 
     /**

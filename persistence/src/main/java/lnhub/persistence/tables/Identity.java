@@ -15,8 +15,6 @@ public final class Identity {
     private static final Table TABLE = Table.of("hub_identity",
             "id INTEGER, node_id VARBINARY(33), chain_hash VARBINARY(32)", "id");
 
-    private static final String EXISTS = "SELECT 1 FROM information_schema.tables "
-            + "WHERE table_schema = CURRENT_SCHEMA AND LOWER(table_name) = '" + TABLE.name() + "'";
 
     /** The node whose database it is. */
     public record Owner(PublicKey nodeId, Bytes32 chainHash) {
@@ -44,7 +42,7 @@ public final class Identity {
     /** @return empty where nobody has claimed it, also where it has no tables */
     public static Optional<Owner> owner(DataSource dataSource) throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
-            return Sql.query(connection, EXISTS, row -> true).isEmpty() ? Optional.empty() : owner(connection);
+            return Sql.exists(connection, TABLE) ? owner(connection) : Optional.empty();
         }
     }
 

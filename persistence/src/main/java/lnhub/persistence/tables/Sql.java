@@ -102,6 +102,11 @@ public final class Sql {
         return update(connection, Dialect.of(connection).insertIfAbsent(table), values) == 1;
     }
 
+    static boolean exists(Connection connection, Table table) throws SQLException {
+        return !query(connection, "SELECT 1 FROM information_schema.tables WHERE table_schema = CURRENT_SCHEMA "
+                + "AND LOWER(table_name) = ?", row -> true, table.name()).isEmpty();
+    }
+
     static void bind(PreparedStatement statement, Object... parameters) throws SQLException {
         for (int i = 0; i < parameters.length; i++) {
             statement.setObject(i + 1, parameters[i]);

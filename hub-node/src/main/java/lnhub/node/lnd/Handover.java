@@ -1,0 +1,204 @@
+package lnhub.node.lnd;
+
+import com.typesafe.config.Config;
+import com.zaxxer.hikari.HikariDataSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import lnhub.node.DataFolder;
+import lnhub.node.DatabaseStartup;
+import lnhub.node.config.NodeConfig;
+import lnhub.node.lnd.records.LndNode;
+import lnhub.node.lnd.store.LndDatabase;
+import lnhub.node.membership.DatabaseEpoch;
+import lnhub.node.seed.LndKeyFile;
+import lnhub.node.wallet.SeedWallet;
+import lnhub.persistence.tables.Epoch;
+import lnhub.persistence.tables.Identity;
+import lnhub.persistence.tables.LndImportTable;
+import lnhub.persistence.tables.LndImportTable.Import;
+import lnhub.persistence.tables.LndImportTable.State;
+import lnhub.protocol.crypto.NodeSeed;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.Bytes;
+
+/**
+ * Moves the channels between lnd's database and the hub's, so that after a kill at any point at most one of the two can
+ * start (ops/decisions/lnd-import.md). It holds the hub's data folder; the caller has locked lnd's database.
+ */
+public final class Handover implements AutoCloseable {
+    private static final Duration DATABASE_WITHIN = Duration.ofSeconds(10);
+
+    private final LndDatabase lnd;
+    private final Path folder;
+    private final DataFolder held;
+    private final HikariDataSource tables;
+    private final LndImportTable imports;
+
+    private Handover(LndDatabase lnd, Path folder, DataFolder held, HikariDataSource tables) {
+        this.lnd = lnd;
+        this.folder = folder;
+        this.held = held;
+        this.tables = tables;
+        this.imports = new LndImportTable(tables);
+    }
+
+    /** False where {@link #open} would make one. */
+    public static boolean hasDatabase(NodeConfig config) {
+        return config.journal().kind() != NodeConfig.JournalKind.H2 || DataFolder.hasJournal(config.dataFolder());
+    }
+
+    /** @param raw the settings that {@code config} was read from */
+    public static Handover open(LndDatabase lnd, NodeConfig config, Config raw)
+            throws IOException, InterruptedException {
+        DataFolder held = DataFolder.open(config.dataFolder());
+        try {
+            return new Handover(lnd, config.dataFolder(), held,
+                    DatabaseStartup.open(DatabaseStartup.settings(config, raw), 1, DATABASE_WITHIN));
+        } catch (IllegalStateException unreachable) {
+            held.close();
+            throw new IOException(unreachable.getMessage());
+        }
+    }
+
+    /** Whether this lnd is in this database already, so that a repeated run has nothing to do. */
+    public boolean isComplete() throws IOException, SQLException {
+        return ofThisLnd().filter(row -> row.state() == State.READY || row.state() == State.STARTED).isPresent();
+    }
+
+    /** The import that has disabled lnd, if that was into this database. */
+    private Optional<Import> ofThisLnd() throws IOException, SQLException {
+        Optional<String> disabledBy = lnd.disabledBy();
+        return imports.find().filter(row -> disabledBy.equals(Optional.of(row.id())));
+    }
+
+    /**
+     * @param seed the hub's
+     * @param progress told a line now and then
+     */
+    public void run(VerifiedNode node, NodeSeed seed, Consumer<String> progress) throws IOException, SQLException {
+        String id = begin(node, seed);
+        new LndKeyFile(node.root(), node.lnd().usedAddresses()).write(folder, seed);
+        lnd.disable(id);
+        progress.accept("lnd's database is disabled");
+        List<ImportedChannel> channels = node.channels();
+        List<Bytes> closeScripts =
+                SeedWallet.closingScripts(seed.walletAccount(node.network().isMainnet()), channels.size());
+        boolean written = imports.complete(id, writer -> {
+            ChannelWriter each = new ChannelWriter(lnd, writer);
+            for (int i = 0; i < channels.size(); i++) {
+                ImportedChannel channel = channels.get(i);
+                String which = "channel " + (i + 1) + " of " + channels.size() + ", " + channel.lnd().channelPoint();
+                long states = channel.lnd().remoteCommit().height();
+                each.write(channel, closeScripts.get(i),
+                        done -> progress.accept(which + ": " + done + " of " + states + " revoked states"));
+                progress.accept(which + ": written with " + states + " revoked states");
+            }
+        });
+        if (!written) {
+            throw new IOException("another import has used the hub's database meanwhile; no channel was written");
+        }
+    }
+
+    /** @return the id of this import, which the hub's database has before lnd's does */
+    private String begin(VerifiedNode node, NodeSeed seed) throws IOException, SQLException {
+        LndNode from = node.lnd();
+        PublicKey seedId = ImportedIdentity.seedId(seed);
+        Optional<Import> interrupted = requireRoom(from.nodeId());
+        if (interrupted.isPresent()) {
+            if (!interrupted.get().seedId().equals(seedId)) {
+                throw new IOException("the interrupted import was made with another seed than the one in " + folder
+                        + ": repeat it with its data folder, or run \"hub import-lnd undo\" first");
+            }
+            return interrupted.get().id();
+        }
+        try {
+            Identity.claim(tables, from.nodeId(), node.network().chainHash());
+        } catch (IllegalStateException refused) {
+            throw new IOException(refused.getMessage());
+        }
+        held.shutJournal();
+        Import row = new Import(UUID.randomUUID().toString(), State.BEGUN, seedId, from.alias(), from.rgbColor());
+        if (!imports.add(row)) {
+            throw new IOException("another import has used the hub's database meanwhile; nothing was changed");
+        }
+        return row.id();
+    }
+
+    /**
+     * Changes nothing.
+     *
+     * @return the interrupted import that a run continues
+     * @throws IOException unless this lnd may be imported into this database
+     */
+    public Optional<Import> requireRoom(PublicKey nodeId) throws IOException, SQLException {
+        if (lnd.disabledBy().isPresent()) {
+            Import own = ofThisLnd().orElseThrow(() -> importedElsewhere(lnd, folder));
+            if (own.state() != State.BEGUN) {
+                throw new IOException("an undo of this import was interrupted: repeat \"hub import-lnd undo\" first");
+            }
+            return Optional.of(own);
+        }
+        Optional<PublicKey> owner = Identity.owner(tables).map(Identity.Owner::nodeId);
+        Optional<State> state = imports.find().map(Import::state);
+        if (state.filter(known -> known == State.READY || known == State.STARTED).isPresent()) {
+            throw new IOException("the hub's database has the channels of node " + owner.orElseThrow() + " from an"
+                    + " earlier import, which was not made from " + lnd.describe() + ". If that is a copy of the same"
+                    + " lnd, it is out of date: never start it");
+        }
+        // Without a row, a run was killed before it wrote one, or a process has made the tables.
+        if (owner.isPresent() && (!owner.get().equals(nodeId) || state.isEmpty() && Epoch.current(tables) != 0)) {
+            throw new IOException("the hub's database is not empty, but belongs to node " + owner.get()
+                    + ": give the import an empty database and a new data folder");
+        }
+        if (state.isEmpty() && DatabaseEpoch.hasRunIn(folder)) {
+            throw new IOException("a node has run in " + folder + ": give the import a new data folder");
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Voids the import, and only then gives the channels back to lnd. Safe to repeat.
+     *
+     * @return false when lnd was not disabled, so that there was nothing to give back
+     */
+    public boolean undo() throws IOException, SQLException {
+        boolean disabled = lnd.disabledBy().isPresent();
+        Optional<Import> row = !disabled ? imports.find()
+                : Optional.of(ofThisLnd().orElseThrow(() -> importedElsewhere(lnd, folder)));
+        if (!disabled && row.filter(own -> own.state() == State.READY || own.state() == State.STARTED).isPresent()) {
+            throw new IOException("the hub's database has an import that was not made from " + lnd.describe()
+                    + "; nothing was changed. If that is a copy of the imported lnd, never start it");
+        }
+        if (row.isPresent()) {
+            if (!imports.undo(row.get().id())) {
+                throw new IOException("the hub has been started on this import, so lnd's database may have revoked"
+                        + " states; nothing was changed. Never start that lnd again");
+            }
+            Files.deleteIfExists(folder.resolve(LndKeyFile.NAME));
+        }
+        if (disabled) {
+            lnd.enable();
+        }
+        return disabled;
+    }
+
+    /** For an lnd that is disabled, where this data folder's database does not have that import. */
+    public static IOException importedElsewhere(LndDatabase lnd, Path folder) {
+        return new IOException(lnd.describe() + " was disabled by an import into another database than that of "
+                + folder + "; nothing was changed. Name the data folder of that import");
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (held) {
+            tables.close();
+        }
+    }
+}

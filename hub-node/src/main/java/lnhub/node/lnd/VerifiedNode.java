@@ -1,0 +1,120 @@
+package lnhub.node.lnd;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import lnhub.node.config.Networks;
+import lnhub.node.lnd.records.LndChannel;
+import lnhub.node.lnd.records.LndNode;
+import lnhub.protocol.channel.commitment.ChannelSigner;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.LocalChannelSigner;
+import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.opening.Announcing;
+import lnhub.protocol.crypto.LndRootKey;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.crypto.Secp256k1;
+import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.transactions.Commitment;
+import lnhub.protocol.transactions.DerSignature;
+import lnhub.protocol.transactions.LndKeyPath;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ChannelRef;
+
+/** An lnd node of which our code, with this root key, rebuilds every channel exactly. Only such a one is imported. */
+public final class VerifiedNode {
+    private final LndNode lnd;
+    private final LndRootKey root;
+    private final Networks network;
+    private final KeyPaths paths;
+    private final List<ImportedChannel> channels = new ArrayList<>();
+
+    private VerifiedNode(LndNode lnd, LndRootKey root, Networks network) {
+        this.lnd = lnd;
+        this.root = root;
+        this.network = network;
+        this.paths = new KeyPaths(root, network.isMainnet());
+    }
+
+    /** Writes nothing. @throws IOException naming the first thing that does not match */
+    public static VerifiedNode of(LndNode lnd, LndRootKey root, Networks network) throws IOException {
+        if (!lnd.canMove()) {
+            throw new IOException("not all channels can move: see \"hub import-lnd check\"");
+        }
+        PublicKey nodeId = root.nodeKey(network.isMainnet()).publicKey();
+        if (!nodeId.equals(lnd.nodeId())) {
+            throw new IOException("these words, or this root key, are of node " + nodeId + ", and lnd's database is of "
+                    + lnd.nodeId() + "; nothing was changed");
+        }
+        VerifiedNode node = new VerifiedNode(lnd, root, network);
+        Set<ChannelRef> refs = new HashSet<>();
+        for (LndChannel channel : lnd.channels()) {
+            try {
+                ImportedChannel imported = node.verify(channel);
+                require(refs.add(imported.ref()), "another channel has the same keys");
+                node.channels.add(imported);
+            } catch (IllegalArgumentException | ArithmeticException mismatch) {
+                throw new IOException("channel " + channel.channelPoint() + " cannot be imported: "
+                        + mismatch.getMessage() + ". Nothing was changed. lnd's database may be damaged; close this"
+                        + " channel with lnd", mismatch);
+            }
+        }
+        return node;
+    }
+
+    private ImportedChannel verify(LndChannel channel) {
+        LndKeyPath path = paths.find(channel).orElseThrow(() ->
+                new IllegalArgumentException("its shachain root does not follow from the root key"));
+        Signature signature = DerSignature.decode(channel.localCommit().signature()).orElseThrow(() ->
+                new IllegalArgumentException("the peer's signature cannot be read"));
+        ImportedChannel imported = new ImportedChannel(channel, path.ref(channel.peer()), lnd.nodeId(), signature);
+        // From the ref, as a running node has it.
+        ChannelSigner signer = new LocalChannelSigner(
+                LndKeyPath.of(imported.ref()).orElseThrow().keys(root, network.isMainnet()));
+        Commitments commitments = imported.commitments(Bytes.EMPTY);
+        require(signer.fundingKey().equals(commitments.funding().localKey())
+                && signer.basepoints().equals(commitments.params().local().basepoints()),
+                "its keys do not follow from the root key");
+
+        Commitment ours = CommitmentTransactions.local(commitments, signer, commitments.localNumber(), View.LOCAL);
+        require(ours.unsignedTransaction().equals(channel.localCommit().transaction()),
+                "our commitment, rebuilt, is not the one that lnd has");
+        require(Secp256k1.verify(ours.sighash(), signature, commitments.funding().remoteKey()),
+                "the peer's signature of our commitment is invalid");
+        Commitments.Remote remote = commitments.remote();
+        require(CommitmentTransactions.remote(commitments, remote.point(), remote.number(), View.REMOTE)
+                .unsignedTransaction().equals(channel.remoteCommit().transaction()),
+                "the peer's commitment, rebuilt, is not the one that lnd has");
+        require(commitments.secrets().count() == remote.number(), "lnd has " + commitments.secrets().count()
+                + " of the peer's " + remote.number() + " per-commitment secrets");
+        require(commitments.funding().remoteAnnouncement()
+                .map(half -> Announcing.isSignedByPeer(commitments, network.chainHash(), half)).orElse(true),
+                "the peer's signatures of its announcement are invalid");
+        return imported;
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    LndNode lnd() {
+        return lnd;
+    }
+
+    LndRootKey root() {
+        return root;
+    }
+
+    Networks network() {
+        return network;
+    }
+
+    List<ImportedChannel> channels() {
+        return List.copyOf(channels);
+    }
+}

@@ -1,0 +1,154 @@
+package lnhub.persistence.tables;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import lnhub.persistence.kryo.KryoCodec;
+import lnhub.protocol.claims.RevokedHtlc;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.Bytes32;
+
+/**
+ * How far the move from lnd has come. Its one row decides between a start and an undo, so that lnd and the hub never
+ * both have the channels (ops/decisions/lnd-import.md).
+ */
+public final class LndImportTable {
+    private static final Table TABLE = Table.of("lnd_import", "id INTEGER, import_id VARCHAR(64), state VARCHAR(16), "
+            + "seed_id VARBINARY(33), node_alias VARCHAR(64), rgb_color INTEGER", "id");
+    /** All that a {@link Writer} writes to. Until the first start they hold nothing else. */
+    private static final List<String> IMPORTED =
+            List.of("\"event_journal\"", "channel_directory", "channel_policy", "revoked_htlcs");
+
+    /** The names are stored. */
+    public enum State {
+        /** lnd may be disabled, and no channel is written. */
+        BEGUN,
+        /** lnd is disabled, and all channels are written. */
+        READY,
+        /** A process has started. This is final. */
+        STARTED,
+        /** The channels are deleted, and lnd may have them again. */
+        UNDONE
+    }
+
+    /**
+     * @param id also in the disabled database of lnd: it ties the two together
+     * @param seedId names the hub's seed, which the node id no longer does
+     * @param alias lnd's; empty where it is not known, and then the colour is not either
+     */
+    public record Import(String id, State state, PublicKey seedId, String alias, int rgbColor) {
+    }
+
+    /** Writes all channels. */
+    public interface Content {
+        void write(Writer writer) throws SQLException, IOException;
+    }
+
+    /** The import's transaction. */
+    public static final class Writer {
+        private final Connection connection;
+
+        private Writer(Connection connection) {
+            this.connection = connection;
+        }
+
+        public void events(KryoCodec codec, List<JournalWriter.Row> rows) throws SQLException {
+            JournalWriter.write(connection, codec, rows);
+        }
+
+        public void listing(ChannelDirectory.Listing listing) throws SQLException {
+            ChannelDirectory.put(connection, listing);
+        }
+
+        public void policy(ChannelPolicies.Policy policy) throws SQLException {
+            ChannelPolicies.put(connection, List.of(policy));
+        }
+
+        /** See {@link RevokedHtlcs#store}. */
+        public void revoked(Bytes32 channel, long firstIndex, List<RevokedHtlc> records) throws SQLException {
+            RevokedHtlcs.insert(connection, channel, firstIndex, records);
+        }
+    }
+
+    private final DataSource dataSource;
+
+    public LndImportTable(DataSource dataSource) {
+        this.dataSource = dataSource;
+    }
+
+    /** Also in a database that has no tables yet. */
+    public Optional<Import> find() throws SQLException {
+        try (Connection connection = dataSource.getConnection()) {
+            return !Sql.exists(connection, TABLE) ? Optional.empty()
+                    : Sql.query(connection, "SELECT " + TABLE.list() + " FROM lnd_import", row -> new Import(
+                            row.getString(2), State.valueOf(row.getString(3)), PublicKey.wrap(row.getBytes(4)),
+                            row.getString(5), row.getInt(6))).stream().findFirst();
+        }
+    }
+
+    /**
+     * Also in the place of an import that has no channels here.
+     *
+     * @return false when one is there that has
+     */
+    public boolean add(Import row) throws SQLException {
+        return Sql.transaction(dataSource, connection -> {
+            Sql.update(connection, "DELETE FROM lnd_import WHERE state IN ('BEGUN', 'UNDONE')");
+            return Sql.insertIfAbsent(connection, TABLE, 1, row.id, row.state.name(), row.seedId.unsafeArray(),
+                    row.alias, row.rgbColor);
+        });
+    }
+
+    /**
+     * Writes all channels or none.
+     *
+     * @return false when this import is not {@link State#BEGUN}
+     */
+    public boolean complete(String id, Content content) throws SQLException, IOException {
+        try {
+            return Sql.transaction(dataSource, connection -> {
+                boolean begun = change(connection, id, State.READY, State.BEGUN);
+                try {
+                    if (begun) {
+                        content.write(new Writer(connection));
+                    }
+                } catch (IOException unreadable) {
+                    throw new UncheckedIOException(unreadable);
+                }
+                return begun;
+            });
+        } catch (UncheckedIOException unreadable) {
+            throw unreadable.getCause();
+        }
+    }
+
+    /** @return false unless the import is complete */
+    public boolean start(String id) throws SQLException {
+        return Sql.transaction(dataSource, connection -> change(connection, id, State.STARTED, State.READY,
+                State.STARTED));
+    }
+
+    /** Safe to repeat. @return false when a process has started */
+    public boolean undo(String id) throws SQLException {
+        return Sql.transaction(dataSource, connection -> {
+            boolean undone = change(connection, id, State.UNDONE, State.BEGUN, State.READY, State.UNDONE);
+            for (String table : undone ? IMPORTED : List.<String>of()) {
+                Sql.update(connection, "DELETE FROM " + table);
+            }
+            return undone;
+        });
+    }
+
+    /** Writes also where the state is {@code to} already: only a write waits for the synchronous standby. */
+    private static boolean change(Connection connection, String id, State to, State... from) throws SQLException {
+        String states = Stream.of(from).map(state -> "'" + state + "'").collect(Collectors.joining(", "));
+        return Sql.update(connection, "UPDATE lnd_import SET state = ? WHERE import_id = ? AND state IN (" + states
+                + ")", to.name(), id) == 1;
+    }
+}
