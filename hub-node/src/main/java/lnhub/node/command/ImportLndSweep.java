@@ -128,7 +128,7 @@ final class ImportLndSweep implements Callable<Integer> {
                     switch (utxo.reason()) {
                         case IMMATURE -> "a coinbase output needs 100 confirmations";
                         case UNECONOMICAL -> "at this feerate it costs more than it brings";
-                        case ALREADY_SPENT -> "a transaction in the mempool spends it";
+                        case ALREADY_SPENT -> "a transaction in the mempool, or in a new block, spends it";
                     });
         }
         if (result.sent().isEmpty()) {

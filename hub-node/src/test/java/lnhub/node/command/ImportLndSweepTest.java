@@ -250,8 +250,11 @@ class ImportLndSweepTest {
         assertThat(run("--addresses 1")).isEqualTo(1);
         hub.shutdownNow().awaitTermination();
         assertThat(run("--addresses 1")).isEqualTo(1);
+        Files.delete(folder.resolve("node.json"));
+        assertThat(run("--addresses 1")).isEqualTo(1);
 
-        assertThat(err.toString()).contains("the hub that answers is node " + nodeId, "the hub does not answer");
+        assertThat(err.toString()).contains("the hub that answers is node " + nodeId, "the hub does not answer",
+                "no hub runs in");
         assertThat(rpc.call("getrawmempool")).isEmpty();
     }
 

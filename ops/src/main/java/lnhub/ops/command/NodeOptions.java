@@ -33,11 +33,13 @@ public final class NodeOptions {
             description = "a macaroon, instead of the one for everything")
     private Path macaroon;
 
-    /** For a command with options of its own: as a verb does that is given only these two. */
+    /** For a command with options of its own: to the process that runs in that folder, and no other. */
     public static NodeClient connect(Path dataFolder, String network, CommandSpec command) throws IOException {
         NodeOptions options = new NodeOptions();
         options.folder = dataFolder;
         options.network = network;
+        options.rpcServer = options.inNodeFile().orElseThrow(() ->
+                new IOException("no hub runs in " + dataFolder + ", which has no node.json: start it first"));
         return options.connect(command);
     }
 
