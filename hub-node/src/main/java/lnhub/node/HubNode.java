@@ -183,7 +183,7 @@ public final class HubNode implements RunningNode {
         if (config.cluster().enabled()) {
             membership.inCluster(system);
         }
-        NodeSettings settings = imported.named(network.settings(config));
+        NodeSettings settings = imported.named(network.settings(config), raw);
         assembly = new NodeAssembly(Adapter.toTyped(system), settings, keys, signer, random, chain, view, wallet,
                 tables, acceptor -> own(new LightningTransport(signer, acceptor, TransportSettings.DEFAULT, random)
                         .through(config.peers().tor()).yielding(membership::mayBeReplaced)),

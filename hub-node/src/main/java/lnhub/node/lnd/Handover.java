@@ -111,6 +111,10 @@ public final class Handover implements AutoCloseable {
         LndNode from = node.lnd();
         PublicKey seedId = ImportedIdentity.seedId(seed);
         Optional<Import> interrupted = requireRoom(from.nodeId());
+        if (LndKeyFile.read(folder, seed).filter(file -> !file.rootKey().equals(node.root())).isPresent()) {
+            throw new IOException(folder.resolve(LndKeyFile.NAME) + " has the key of another lnd: give the import a new"
+                    + " data folder");
+        }
         if (interrupted.isPresent()) {
             if (!interrupted.get().seedId().equals(seedId)) {
                 throw new IOException("the interrupted import was made with another seed than the one in " + folder

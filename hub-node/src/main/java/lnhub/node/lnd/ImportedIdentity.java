@@ -1,10 +1,12 @@
 package lnhub.node.lnd;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
 import lnhub.actors.node.NodeSettings;
 import lnhub.node.config.NodeConfig;
@@ -91,10 +93,10 @@ public final class ImportedIdentity {
     }
 
     /** With lnd's alias and colour in the place of the defaults. */
-    public NodeSettings named(NodeSettings settings) {
-        NodeConfig defaults = NodeConfig.of(ConfigFactory.defaultReference());
+    public NodeSettings named(NodeSettings settings, Config raw) {
+        Predicate<String> isDefault = key -> raw.getString(key).equals(ConfigFactory.defaultReference().getString(key));
         return row.filter(lnd -> !lnd.alias().isEmpty()).map(lnd -> settings.named(
-                settings.alias().equals(defaults.alias()) ? lnd.alias() : settings.alias(),
-                settings.rgbColor() == defaults.rgbColor() ? lnd.rgbColor() : settings.rgbColor())).orElse(settings);
+                isDefault.test("hub.alias") ? lnd.alias() : settings.alias(),
+                isDefault.test("hub.color") ? lnd.rgbColor() : settings.rgbColor())).orElse(settings);
     }
 }
