@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import lnhub.node.lnd.records.CheckReport;
-import lnhub.node.lnd.records.LndChannel;
 import lnhub.node.lnd.records.LndNode;
-import lnhub.node.lnd.records.RevocationLog;
 import lnhub.node.lnd.store.LndDatabase;
 import lnhub.node.lnd.store.LndFolder;
 import picocli.CommandLine.Command;
@@ -38,11 +36,6 @@ final class ImportLndCheck implements Callable<Integer> {
         LndNode node;
         try (LndDatabase database = LndDatabase.read(folder)) {
             node = LndNode.read(database, folder.network());
-            for (LndChannel channel : node.channels()) {
-                if (channel.movable()) {
-                    RevocationLog.read(database, channel, _ -> { });
-                }
-            }
         }
         PrintWriter out = spec.commandLine().getOut();
         CheckReport report = new CheckReport(node);

@@ -48,6 +48,7 @@ final class ImportLndRun implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         LndFolder folder = lnd.folder();
         try (LndDatabase source = LndDatabase.lock(folder)) {
+            say("Reading " + source.describe());
             LndNode node = LndNode.read(source, folder.network());
             if (isImported(source, node, folder.network())) {
                 say("Node " + node.nodeId() + " is imported already; nothing was changed.");

@@ -26,7 +26,6 @@ import lnhub.routing.forward.RelayPolicy;
  * @param shachainKeyIndex in key family 5, of the key that the root was derived from; stored since lnd 0.13
  * @param lastWasRevoke whether we sent our last revoke_and_ack after our last commitment_signed
  * @param localAlias the one that lnd sent in channel_ready
- * @param unspentBelow no block below this height, of those that lnd has seen, spends the funding output
  * @param policy ours, unchanged; see {@link BoundedPolicy}
  * @param remoteAnnouncement the peer's half of the channel_announcement
  * @param peerAddresses as host:port, the most promising first; an IPv6 host is in brackets
@@ -37,7 +36,7 @@ public record LndChannel(PublicKey peer, String peerAlias, OutPoint funding, lon
         Commit localCommit, Commit remoteCommit,
         PublicKey remoteCurrentPoint, Optional<PublicKey> remoteNextPoint, Bytes32 shachainRoot,
         OptionalInt shachainKeyIndex, SecretStore remoteSecrets, boolean lastWasRevoke,
-        Optional<ShortChannelId> localAlias, Optional<ShortChannelId> remoteAlias, int unspentBelow,
+        Optional<ShortChannelId> localAlias, Optional<ShortChannelId> remoteAlias,
         Optional<RelayPolicy> policy, Optional<Announcement> remoteAnnouncement, List<String> peerAddresses,
         List<Obstacle> obstacles) {
 

@@ -37,11 +37,19 @@ public record LndNode(PublicKey nodeId, String alias, int rgbColor, List<String>
     }
 
     /**
+     * Also reads the revocation logs of the movable channels to their ends, so that damage shows now.
+     *
      * @param network as {@link Networks#of} takes it
      * @throws IOException if the database is of another version or chain, or damaged
      */
     public static LndNode read(LndDatabase database, String network) throws IOException {
-        return read(database.channels(), database.wallet(), database.nativeSql(), network);
+        LndNode node = read(database.channels(), database.wallet(), database.nativeSql(), network);
+        for (LndChannel channel : node.channels) {
+            if (channel.movable()) {
+                RevocationLog.read(database, channel, _ -> { });
+            }
+        }
+        return node;
     }
 
     static LndNode read(Bucket root, Optional<Bucket> wallet, Optional<Connection> nativeSql, String network)

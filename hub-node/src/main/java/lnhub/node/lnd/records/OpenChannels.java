@@ -154,7 +154,7 @@ final class OpenChannels {
                     info.receivedMsat(), info.local(), info.remote(), local, remote, revocation.currentPoint(),
                     revocation.nextPoint(), revocation.root(), info.shachainKeyIndex(), revocation.secrets(),
                     optional("last-was-revoke", in -> Fields.bool(in, "flag")).orElse(false),
-                    Optional.ofNullable(aliasByBaseId.get(info.baseId())), remoteAlias(), unspentBelow(info),
+                    Optional.ofNullable(aliasByBaseId.get(info.baseId())), remoteAlias(),
                     edge.policy(), edge.remoteAnnouncement(), LndAddresses.bestFirst(connectedAddresses(info.peer()),
                             peer.map(LndGraph.Node::addresses).orElse(List.of())), obstacles);
         }
@@ -188,11 +188,6 @@ final class OpenChannels {
         private Optional<ShortChannelId> remoteAlias() throws IOException {
             return indexed("invoice-alias-bucket", ChannelParams.channelId(funding).toBytes(),
                     in -> in.shortChannelId("alias"));
-        }
-
-        private int unspentBelow(ChannelInfo info) throws IOException {
-            return Math.max(info.confirmedId().blockHeight(),
-                    indexed("spend-hints", Fields.key(funding), in -> (int) in.u32("height")).orElse(0));
         }
 
         private List<String> connectedAddresses(PublicKey peer) throws IOException {

@@ -61,8 +61,6 @@ class LndNodeTest {
         assertThat(node.lastBlock()).contains(new LastBlock(info.get("block_height").asInt(),
                 Instant.ofEpochSecond(info.get("best_header_timestamp").asLong())));
         assertThat(node.usedAddresses()).isEqualTo(4);
-        assertThat(node.channels()).allSatisfy(channel ->
-                assertThat(channel.unspentBelow()).isEqualTo(info.get("block_height").asInt()));
     }
 
     @ParameterizedTest
@@ -162,13 +160,12 @@ class LndNodeTest {
     @Test
     void whatOldChannelsLackIsLeftOut() throws IOException {
         EditedLnd lnd = new EditedLnd(folder, "anchors-theirs");
-        lnd.root.remove("spend-hints").remove("alias-bucket").remove("invoice-alias-bucket").remove("graph-edge");
+        lnd.root.remove("alias-bucket").remove("invoice-alias-bucket").remove("graph-edge");
         // Two sides of 246 bytes end the record of a channel from before lnd 0.13.
         int end = 146 + 2 * 246;
         lnd.replace("chan-info-key", end, lnd.length("chan-info-key") - end, "");
         LndChannel channel = lnd.channel();
         assertThat(channel.movable()).isTrue();
-        assertThat(channel.unspentBelow()).isEqualTo(channel.shortChannelId().blockHeight());
         assertThat(channel.shachainKeyIndex()).isEmpty();
         assertThat(List.of(channel.localAlias(), channel.remoteAlias(), channel.policy(), channel.remoteAnnouncement()))
                 .allMatch(Optional::isEmpty);
