@@ -47,8 +47,10 @@ record ImportedChannel(LndChannel lnd, ChannelRef ref, PublicKey nodeId, Signatu
 
     /** lnd files a limit under the side that it binds, and the hub under the side that has asked for it. */
     private static SideParams side(LndChannel.Config own, LndChannel.Config other) {
+        // Core Lightning sends the greatest u64 for "no limit", and the hub compares signed numbers.
+        long maxInFlightMsat = other.maxPendingMsat() < 0 ? Long.MAX_VALUE : other.maxPendingMsat();
         return new SideParams(new Basepoints(own.revocation().publicKey(), own.payment().publicKey(),
-                own.delay().publicKey(), own.htlc().publicKey()), own.dustLimitSat(), other.maxPendingMsat(),
+                own.delay().publicKey(), own.htlc().publicKey()), own.dustLimitSat(), maxInFlightMsat,
                 other.reserveSat(), other.minHtlcMsat(), other.csvDelay(), other.maxAcceptedHtlcs(),
                 own.upfrontShutdownScript());
     }

@@ -107,6 +107,18 @@ class VerifiedNodeTest {
         assertThat(found.map(path -> path.keys(root, false).commitmentSeed())).contains(old);
     }
 
+    /** Core Lightning asks for the greatest u64, which lnd stores as it is. */
+    @Test
+    void aPeerWithoutALimitOnHtlcsInFlightCanBePaid() throws Exception {
+        LndNode node = read(FIXTURE);
+        LndChannel channel = with(FIXTURE.channel(node, "anchors-ours"), "local.maxPendingMsat", -1L);
+
+        ImportedChannel imported = verify(with(node, "channels", List.of(channel))).channels().getFirst();
+
+        assertThat(imported.commitments(Bytes.EMPTY).params().remote().maxHtlcValueInFlightMsat())
+                .isEqualTo(Long.MAX_VALUE);
+    }
+
     private static VerifiedNode verify(LndNode node) throws IOException {
         return VerifiedNode.of(node, FixtureKey.of(FIXTURE), Networks.REGTEST);
     }
