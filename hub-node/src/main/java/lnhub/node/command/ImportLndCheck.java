@@ -35,6 +35,11 @@ final class ImportLndCheck implements Callable<Integer> {
         LndFolder folder = lnd.folder();
         LndNode node;
         try (LndDatabase database = LndDatabase.read(folder)) {
+            if (database.disabledBy().isPresent()) {
+                spec.commandLine().getErr().println("This node has been imported into a hub already. What follows is"
+                        + " lnd's state from before that.");
+                spec.commandLine().getErr().flush();
+            }
             node = LndNode.read(database, folder.network());
         }
         PrintWriter out = spec.commandLine().getOut();

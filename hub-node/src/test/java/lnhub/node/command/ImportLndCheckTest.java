@@ -13,8 +13,11 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import lnhub.node.lnd.records.LndFixture;
+import lnhub.node.lnd.store.LndDatabase;
+import lnhub.node.lnd.store.LndFolder;
 import lnhub.protocol.sweep.SweepPromise;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +88,17 @@ class ImportLndCheckTest {
         change("UPDATE graph_nodes SET alias = 'a' || char(27, 8238)");
         assertThat(check(option)).isZero();
         assertThat(out.toString()).containsIgnoringCase("a\\u001b\\u202e").doesNotContain("\u001b", "\u202e");
+    }
+
+    @Test
+    void anEarlierImportIsNamed() throws IOException {
+        LndFixture.AT_REST.unpack(folder);
+        try (LndDatabase database = LndDatabase.lock(LndFolder.of(folder, Optional.empty(), Optional.empty()))) {
+            database.disable("earlier");
+        }
+        check();
+        assertThat(err.toString()).contains("imported into a hub already");
+        assertThat(out.toString()).contains("7 of 7");
     }
 
     @Test

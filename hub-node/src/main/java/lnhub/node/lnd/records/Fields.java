@@ -45,7 +45,8 @@ final class Fields {
 
     static IOException damaged(String name, String why) {
         return new IOException("cannot read lnd's record " + name + ": " + why + ". The database is damaged, or was"
-                + " copied while lnd ran: stop lnd and try again. If the record is a channel's, close it in lnd");
+                + " copied while lnd ran: stop lnd and try again. If it fails again for a channel, close that"
+                + " channel in lnd");
     }
 
     static boolean bool(WireReader in, String field) throws MalformedMessage {
