@@ -46,7 +46,6 @@ import lnhub.node.bitcoind.LastFeeRates;
 import lnhub.node.config.LogLevels;
 import lnhub.node.config.Networks;
 import lnhub.node.config.NodeConfig;
-import lnhub.node.lnd.ImportedIdentity;
 import lnhub.node.membership.ChainLag;
 import lnhub.node.membership.ClusterTransport;
 import lnhub.node.membership.DatabaseEpoch;

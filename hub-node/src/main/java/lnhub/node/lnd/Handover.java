@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import lnhub.node.DataFolder;
 import lnhub.node.DatabaseStartup;
+import lnhub.node.ImportedIdentity;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.lnd.records.LndNode;
 import lnhub.node.lnd.store.LndDatabase;

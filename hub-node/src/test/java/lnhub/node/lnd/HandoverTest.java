@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
+import lnhub.node.ImportedIdentity;
 import lnhub.node.config.Networks;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.lnd.records.LndFixture;

@@ -256,7 +256,7 @@ public final class Crowd implements AutoCloseable {
         return new Normal(new Funded(commitments.with(commitments.funding().confirmed(place)),
                 new Debts(Map.of(), Map.of(), Map.of(), new RevokedQueue(0, List.of())), true, Optional.empty(),
                 Optional.empty(), Optional.empty(), place.blockHeight(), OptionalInt.empty(), OptionalInt.empty(),
-                Optional.empty()));
+                Optional.empty(), false));
     }
 
     private static void await(String what, List<? extends CompletableFuture<?>> all) throws InterruptedException {

@@ -1,4 +1,4 @@
-package lnhub.node.lnd;
+package lnhub.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -33,7 +33,7 @@ public final class ImportedIdentity {
     }
 
     /** The public key that names a seed. It is the node id of a node that is not from lnd. */
-    static PublicKey seedId(NodeSeed seed) {
+    public static PublicKey seedId(NodeSeed seed) {
         return seed.nodeKey().publicKey();
     }
 
