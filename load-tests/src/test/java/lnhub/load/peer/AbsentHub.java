@@ -14,12 +14,13 @@ import java.util.UUID;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.node.sandbox.processes.LocalCluster;
 import lnhub.persistence.kryo.KryoCodec;
+import lnhub.persistence.tables.JournalWriter;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
@@ -115,7 +116,8 @@ public final class AbsentHub implements AutoCloseable {
     }
 
     public void write(int channel, long number, Event event) throws SQLException {
-        journal().write(List.of(new JournalRows.Row("channel|" + channel, number, new Event.Recorded(List.of(event)))));
+        journal().write(List.of(new JournalWriter.Row("channel|" + channel, number,
+                new Event.Recorded(List.of(event)))));
     }
 
     public Journaled journaled() throws SQLException {
