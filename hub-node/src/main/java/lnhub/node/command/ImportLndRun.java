@@ -114,7 +114,7 @@ final class ImportLndRun implements Callable<Integer> {
         }
         String answer = person.orElseThrow(() -> new IOException("there is no terminal to ask whether this is the"
                 + " folder that lnd used last: if it is, add --yes")).askWithEcho(
-                "Has lnd not run anywhere since the time above? Type yes to go on: ").orElse("");
+                "Is the time above when lnd last ran, on any machine? Type yes to go on: ").orElse("");
         if (!answer.strip().toLowerCase(Locale.ROOT).matches("y|yes")) {
             throw new IOException("the import was cancelled; nothing was changed");
         }
