@@ -50,13 +50,17 @@ public final class ImportedIdentity {
             refusal(found.get(), keys, keyFile).ifPresent(why -> {
                 throw new IllegalStateException(why);
             });
+            // The database has an owner already, so FirstStart takes this for a node that has run.
+            if (found.get().state() == State.READY && !config.misread().isEmpty()) {
+                throw new IllegalStateException(String.join("\n", config.misread()));
+            }
         } else if (keys.lnd().isPresent() && config.journal().olderDatabase() != NodeConfig.OlderDatabase.RECOVER) {
             throw new IllegalStateException(keyFile + " has the root key of an lnd, but nothing was imported into this"
                     + " database: check hub.journal. Only if the node's database is lost, see \"Restore without a"
                     + " database\" in ops/guide/backup.md");
         }
         return new ImportedIdentity(table, found.or(() -> keys.lnd()
-                .map(_ -> new Import(UUID.randomUUID().toString(), State.STARTED, seedId(keys.seed()), "", 0))));
+                .map(_ -> new Import(UUID.randomUUID().toString(), State.STARTED, "", seedId(keys.seed()), "", 0))));
     }
 
     private static Optional<String> refusal(Import row, NodeKeys keys, Path keyFile) {

@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,7 +63,11 @@ class ImportLndIT {
         assertThat(importLnd(0, words(FIXTURE), "run", "--yes")).doesNotContain(FIXTURE.words())
                 .contains("lnd last ran at block", "stay behind", "Write down these words", "imported with 7 channels");
 
-        Path config = network.configure("hub", "");
+        Path config = Files.writeString(network.configure("hub", ""), "listen.port = 0\n", StandardOpenOption.APPEND);
+        assertThat(importLnd(1, "", "run")).contains("listen");
+        assertThatThrownBy(() -> network.start(config)).hasStackTraceContaining("listen");
+
+        network.configure("hub", "");
         HubNode node = network.start(config);
         Cli cli = new Cli(node);
         assertSame(cli.ask("getinfo"), FIXTURE.json("getinfo"), List.of("identity_pubkey", "alias", "color"));

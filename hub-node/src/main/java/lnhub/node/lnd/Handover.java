@@ -80,6 +80,23 @@ public final class Handover implements AutoCloseable {
     }
 
     /**
+     * The import of this lnd that has not disabled it yet, or not any more.
+     *
+     * @throws IOException if the row may be all that can enable another database of lnd again
+     */
+    private Optional<Import> ofEnabledLnd() throws IOException, SQLException {
+        Optional<Import> found = imports.find();
+        if (found.filter(row -> row.state() == State.READY || row.state() == State.STARTED
+                || !row.source().equals(lnd.describe())).isPresent()) {
+            throw new IOException("the hub's database belongs to an earlier import"
+                    + (found.get().source().isEmpty() ? "" : " from " + found.get().source()) + ", and "
+                    + lnd.describe() + " is not the database that it has disabled; nothing was changed. If that is a"
+                    + " copy of the same lnd, never start or import it");
+        }
+        return found;
+    }
+
+    /**
      * @param seed the hub's
      * @param progress told a line now and then
      */
@@ -129,7 +146,8 @@ public final class Handover implements AutoCloseable {
             throw new IOException(refused.getMessage());
         }
         held.shutJournal();
-        Import row = new Import(UUID.randomUUID().toString(), State.BEGUN, seedId, from.alias(), from.rgbColor());
+        Import row = new Import(UUID.randomUUID().toString(), State.BEGUN, lnd.describe(), seedId, from.alias(),
+                from.rgbColor());
         if (!imports.add(row)) {
             throw new IOException("another import has used the hub's database meanwhile; nothing was changed");
         }
@@ -151,18 +169,13 @@ public final class Handover implements AutoCloseable {
             return Optional.of(own);
         }
         Optional<PublicKey> owner = Identity.owner(tables).map(Identity.Owner::nodeId);
-        Optional<State> state = imports.find().map(Import::state);
-        if (state.filter(known -> known == State.READY || known == State.STARTED).isPresent()) {
-            throw new IOException("the hub's database has the channels of node " + owner.orElseThrow() + " from an"
-                    + " earlier import, which was not made from " + lnd.describe() + ". If that is a copy of the same"
-                    + " lnd, it is out of date: never start it");
-        }
+        Optional<Import> earlier = ofEnabledLnd();
         // Without a row, a run was killed before it wrote one, or a process has made the tables.
-        if (owner.isPresent() && (!owner.get().equals(nodeId) || state.isEmpty() && Epoch.current(tables) != 0)) {
+        if (owner.isPresent() && (!owner.get().equals(nodeId) || earlier.isEmpty() && Epoch.current(tables) != 0)) {
             throw new IOException("the hub's database is not empty, but belongs to node " + owner.get()
                     + ": give the import an empty database and a new data folder");
         }
-        if (state.isEmpty() && DatabaseEpoch.hasRunIn(folder)) {
+        if (earlier.isEmpty() && DatabaseEpoch.hasRunIn(folder)) {
             throw new IOException("a node has run in " + folder + ": give the import a new data folder");
         }
         return Optional.empty();
@@ -175,12 +188,8 @@ public final class Handover implements AutoCloseable {
      */
     public boolean undo() throws IOException, SQLException {
         boolean disabled = lnd.disabledBy().isPresent();
-        Optional<Import> row = !disabled ? imports.find()
+        Optional<Import> row = !disabled ? ofEnabledLnd()
                 : Optional.of(ofThisLnd().orElseThrow(() -> importedElsewhere(lnd, folder)));
-        if (!disabled && row.filter(own -> own.state() == State.READY || own.state() == State.STARTED).isPresent()) {
-            throw new IOException("the hub's database has an import that was not made from " + lnd.describe()
-                    + "; nothing was changed. If that is a copy of the imported lnd, never start it");
-        }
         if (row.isPresent()) {
             if (!imports.undo(row.get().id())) {
                 throw new IOException("the hub has been started on this import, so lnd's database may have revoked"
@@ -197,7 +206,8 @@ public final class Handover implements AutoCloseable {
     /** For an lnd that is disabled, where this data folder's database does not have that import. */
     public static IOException importedElsewhere(LndDatabase lnd, Path folder) {
         return new IOException(lnd.describe() + " was disabled by an import into another database than that of "
-                + folder + "; nothing was changed. Name the data folder of that import");
+                + folder + "; nothing was changed. Name the data folder of that import. If its database is lost, see"
+                + " \"Moving in from lnd\" in ops/guide/risks.md");
     }
 
     @Override

@@ -125,11 +125,7 @@ class HandoverTest {
     void anUndoGivesLndItsFileBackAndTheRunCanFollowAgain(boolean interrupted) throws Exception {
         Path file = lnddir.resolve("data/graph/regtest/channel.db");
         byte[] before = Files.readAllBytes(file);
-        if (interrupted) {
-            interrupt("channel 3 of");
-        } else {
-            run(lnddir, data, _ -> { });
-        }
+        runOrInterrupt(interrupted);
 
         assertThat(undo(lnddir, data)).isTrue();
         assertThat(undo(lnddir, data)).isFalse();
@@ -178,22 +174,23 @@ class HandoverTest {
     }
 
     @Tag("ci")
-    @Test
-    void onlyThePairThatBelongsTogetherIsTouched() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyThePairThatBelongsTogetherIsTouched(boolean interrupted) throws Exception {
         Path copy = FIXTURE.unpack(folder.resolve("copy"));
         Path voided = folder.resolve("voided");
         run(lnddir, voided, _ -> { });
         undo(lnddir, voided);
-        run(lnddir, data, _ -> { });
+        runOrInterrupt(interrupted);
 
         for (Path other : List.of(voided, folder.resolve("empty"))) {
             assertThatIOException().isThrownBy(() -> run(lnddir, other, _ -> { })).withMessageContaining("another");
             assertThatIOException().isThrownBy(() -> undo(lnddir, other)).withMessageContaining("another");
         }
         assertThatIOException().isThrownBy(() -> run(copy, data, _ -> { })).withMessageContaining("earlier import");
-        assertThatIOException().isThrownBy(() -> undo(copy, data)).withMessageContaining("was not made from");
-        assertThat(isDisabled()).isTrue();
-        assertThat(channels()).isEqualTo(CHANNELS);
+        assertThatIOException().isThrownBy(() -> undo(copy, data)).withMessageContaining("earlier import");
+        assertThat(channels()).isEqualTo(interrupted ? 0 : CHANNELS);
+        assertThat(undo(lnddir, data)).isTrue();
     }
 
     @Tag("ci")
@@ -238,6 +235,14 @@ class HandoverTest {
                 .withValue("hub.journal.older-database", ConfigValueFactory.fromAnyRef("recover"))));
         start();
         assertThatIOException().isThrownBy(() -> run(lnddir, data, _ -> { })).withMessageContaining("earlier import");
+    }
+
+    private void runOrInterrupt(boolean interrupted) throws Exception {
+        if (interrupted) {
+            interrupt("channel 3 of");
+        } else {
+            run(lnddir, data, _ -> { });
+        }
     }
 
     private void interrupt(String atLine) {

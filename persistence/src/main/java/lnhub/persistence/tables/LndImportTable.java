@@ -20,7 +20,7 @@ import lnhub.protocol.units.Bytes32;
  */
 public final class LndImportTable {
     private static final Table TABLE = Table.of("lnd_import", "id INTEGER, import_id VARCHAR(64), state VARCHAR(16), "
-            + "seed_id VARBINARY(33), node_alias VARCHAR(64), rgb_color INTEGER", "id");
+            + "source VARCHAR, seed_id VARBINARY(33), node_alias VARCHAR(64), rgb_color INTEGER", "id");
     /** All that a {@link Writer} writes to. Until the first start they hold nothing else. */
     private static final List<String> IMPORTED =
             List.of("\"event_journal\"", "channel_directory", "channel_policy", "revoked_htlcs");
@@ -39,10 +39,11 @@ public final class LndImportTable {
 
     /**
      * @param id also in the disabled database of lnd: it ties the two together
+     * @param source where lnd's database was
      * @param seedId names the hub's seed, which the node id no longer does
      * @param alias lnd's; empty where it is not known, and then the colour is not either
      */
-    public record Import(String id, State state, PublicKey seedId, String alias, int rgbColor) {
+    public record Import(String id, State state, String source, PublicKey seedId, String alias, int rgbColor) {
     }
 
     /** Writes all channels. */
@@ -87,8 +88,8 @@ public final class LndImportTable {
         try (Connection connection = dataSource.getConnection()) {
             return !Sql.exists(connection, TABLE) ? Optional.empty()
                     : Sql.query(connection, "SELECT " + TABLE.list() + " FROM lnd_import", row -> new Import(
-                            row.getString(2), State.valueOf(row.getString(3)), PublicKey.wrap(row.getBytes(4)),
-                            row.getString(5), row.getInt(6))).stream().findFirst();
+                            row.getString(2), State.valueOf(row.getString(3)), row.getString(4),
+                            PublicKey.wrap(row.getBytes(5)), row.getString(6), row.getInt(7))).stream().findFirst();
         }
     }
 
@@ -100,8 +101,8 @@ public final class LndImportTable {
     public boolean add(Import row) throws SQLException {
         return Sql.transaction(dataSource, connection -> {
             Sql.update(connection, "DELETE FROM lnd_import WHERE state IN ('BEGUN', 'UNDONE')");
-            return Sql.insertIfAbsent(connection, TABLE, 1, row.id, row.state.name(), row.seedId.unsafeArray(),
-                    row.alias, row.rgbColor);
+            return Sql.insertIfAbsent(connection, TABLE, 1, row.id, row.state.name(), row.source,
+                    row.seedId.unsafeArray(), row.alias, row.rgbColor);
         });
     }
 

@@ -37,7 +37,9 @@ record ChannelObstacles(ChannelInfo info, Commit local, Commit remote, boolean r
             return obstacle("lnd has lost data of it, and waits for the peer's force close", WAIT_FOR_CLOSE);
         }
         return info.status() != 0 || shutdownSent || info.closeSeen()
-                ? obstacle("it is closing", WAIT_FOR_CLOSE) : Optional.empty();
+                ? obstacle("it is closing", WAIT_FOR_CLOSE + "; if no closing transaction appears, use \"lncli"
+                        + " closechannel --force\"")
+                : Optional.empty();
     }
 
     private Optional<Obstacle> kind() {
@@ -72,7 +74,8 @@ record ChannelObstacles(ChannelInfo info, Commit local, Commit remote, boolean r
 
     private Optional<Obstacle> opening() {
         if (info.pending() || info.confirmedId().value() == 0) {
-            return obstacle("it is pending: its funding transaction has not confirmed", "run lnd until it has");
+            return obstacle("it is pending: its funding transaction has not confirmed", "run lnd until it has; only if"
+                    + " it can never confirm, use \"lncli abandonchannel\"");
         }
         return readySent && readyReceived ? Optional.empty() : obstacle("channel_ready has not been exchanged",
                 "run lnd until the channel is active, or " + CLOSE);
@@ -85,7 +88,7 @@ record ChannelObstacles(ChannelInfo info, Commit local, Commit remote, boolean r
                     "run lnd with --rejecthtlc until \"lncli listchannels\" shows no pending_htlcs");
         }
         return !unrevoked && agree() ? Optional.empty() : obstacle("an update is not yet signed and revoked by both"
-                + " sides", "run lnd with --rejecthtlc until the channel has been active for a minute");
+                + " sides", "run lnd with --rejecthtlc until the channel has been active for a minute, or " + CLOSE);
     }
 
     /**

@@ -25,7 +25,8 @@ final class ClosedChannels {
                 return Fields.bool(in, "pending");
             })) {
                 obstacles.add(new Obstacle("the outputs of closed channel " + channel + " are not all swept",
-                        ChannelObstacles.WAIT_FOR_CLOSE));
+                        ChannelObstacles.WAIT_FOR_CLOSE + "; \"lncli abandonchannel\" gives up those that are not worth"
+                                + " sweeping"));
             }
         });
         return obstacles;
