@@ -85,7 +85,7 @@ final class ClnPeer implements LivePeer {
         return channel.path("funding_txid").asText() + ":" + channel.path("funding_outnum").asInt();
     }
 
-    private Optional<JsonNode> find(PublicKey node, String funding) {
+    Optional<JsonNode> find(PublicKey node, String funding) {
         return call("listpeerchannels", with("id", node.toHex())).path("channels").valueStream()
                 .filter(channel -> funding(channel).equals(funding)).findFirst();
     }
@@ -253,7 +253,7 @@ final class ClnPeer implements LivePeer {
 
     // --- JSON-RPC ---
 
-    private static ObjectNode with(String name, String value) {
+    static ObjectNode with(String name, String value) {
         return JSON.createObjectNode().put(name, value);
     }
 

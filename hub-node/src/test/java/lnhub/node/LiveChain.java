@@ -33,9 +33,13 @@ final class LiveChain implements AutoCloseable {
     private final HttpClient http = HttpClient.newHttpClient();
 
     LiveChain(InteropSettings settings) {
-        this.url = settings.rpc();
-        this.authorization = "Basic " + Base64.getEncoder().encodeToString(
-                (settings.rpcUser() + ":" + settings.rpcPassword()).getBytes(StandardCharsets.UTF_8));
+        this(settings.rpc(), settings.rpcUser() + ":" + settings.rpcPassword());
+    }
+
+    /** @param login user:password, as a cookie file has it */
+    LiveChain(URI url, String login) {
+        this.url = url;
+        this.authorization = "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
         fillPurse();
     }
 
@@ -96,7 +100,7 @@ final class LiveChain implements AutoCloseable {
         return call(url.resolve("/wallet/" + WALLET), method, parameters);
     }
 
-    private JsonNode call(String method, Object... parameters) {
+    JsonNode call(String method, Object... parameters) {
         return call(url, method, parameters);
     }
 

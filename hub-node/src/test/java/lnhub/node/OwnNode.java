@@ -150,7 +150,7 @@ final class OwnNode implements AutoCloseable {
         return folder.resolveSibling(alias + "-backup");
     }
 
-    private static void copy(Path from, Path to) {
+    static void copy(Path from, Path to) {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
                 Files.copy(file, to.resolve(from.relativize(file)));
