@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
@@ -63,13 +64,20 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     /** For so long dropped onion messages count as waiting: who floods is read at a few hundred kilobytes a second. */
     private static final Duration THROTTLE = Duration.ofMillis(200);
 
+    /** A message that has come before the peer's entity has answered. */
+    private record Early(Message message, int kilobytes) {
+    }
+
     private final PeerConnection peer;
     private final ConnectionServices services;
     private final Entities entities;
     private final TimerScheduler<ConnectionCommand> timers;
     private final Map<Bytes32, ChannelRef> routes = new HashMap<>();
-    private final ChannelTraffic traffic;
-    private final List<ChannelTraffic.Early> early = new ArrayList<>();
+    private final MessageSequences sequences = new MessageSequences();
+    private final FlowControl flow;
+    private final List<Early> early = new ArrayList<>();
+    /** Where in the byte stream the last message ended. */
+    private long receivedBytes;
     private boolean initialised;
     private boolean attached;
     private PeerCommand.Connected connected;
@@ -97,7 +105,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         this.services = services;
         this.entities = entities;
         this.timers = timers;
-        this.traffic = services.connections().traffic(peer);
+        this.flow = services.connections().flowControl(peer);
         this.answers = new PendingAnswers(peer);
         this.presence = new Presence(peer, services.connections());
         peer.send(new Init(services.features(), List.of(services.chainHash()), TlvStream.EMPTY));
@@ -112,7 +120,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private Behavior<ConnectionCommand> onMessage(ConnectionCommand message) {
         switch (message) {
-            case ConnectionCommand.Received received -> received(received.message(), traffic.heard(received));
+            case ConnectionCommand.Received received -> received(received);
             case ConnectionCommand.Send(ErrorMessage error) -> answer(error);
             case ConnectionCommand.Send(ChannelReestablish zeros) -> answer(zeros);
             case ConnectionCommand.Send send -> peer.send(send.message());
@@ -123,7 +131,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             case ConnectionCommand.FromChannel from -> fromChannel(from);
             case ConnectionCommand.Speaks speaks -> speaks(speaks);
             case ConnectionCommand.Leaves leaves -> leaves(leaves.ref());
-            case ConnectionCommand.Consumed consumed -> traffic.consumed(consumed.ref(), consumed.messages());
+            case ConnectionCommand.Consumed consumed -> flow.acknowledged(consumed.ref(), consumed.messages());
             case ConnectionCommand.Counted counted -> counted(counted);
             case ConnectionCommand.AskPeer ask -> ask(ask.channel());
             case ConnectionCommand.Introduce again -> introduce();
@@ -155,10 +163,11 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     /** The peer's entity watches this actor, but not once it has moved: it is told, which wakes it, and dials. */
     private Behavior<ConnectionCommand> closed() {
         close(why);
-        services.connections().closed(peer, traffic, entities);
+        services.connections().closed(peer, flow, entities);
         services.onionMessages().ifPresent(relay -> relay.closed(peer));
         if (initialised) {
-            traffic.lastWords(early, getContext().getSelf(), services.connections().lastWords())
+            early.stream().flatMap(undelivered -> afterClose(undelivered.message()).stream())
+                    .takeWhile(_ -> flow.admitsAfterClose(services.connections().lastWords()))
                     .forEach(entities.peer(peer.nodeId())::tell);
             entities.peer(peer.nodeId()).tell(new PeerCommand.Disconnected(getContext().getSelf(), why));
             services.connections().left(peer.nodeId(), entities, unanswered > 0);
@@ -166,7 +175,25 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         return this;
     }
 
-    private void received(Message message, int bytes) {
+    /** An error still counts then, and so does channel_reestablish: its numbers may prove that we have lost data. */
+    private Optional<PeerCommand> afterClose(Message undelivered) {
+        return switch (undelivered) {
+            case ChannelReestablish numbers ->
+                Optional.of(new PeerCommand.Unrouted(getContext().getSelf(), numbers.bare()));
+            case ErrorMessage error -> Optional.of(failed(error));
+            default -> Optional.empty();
+        };
+    }
+
+    private PeerCommand.Failed failed(ErrorMessage error) {
+        return new PeerCommand.Failed(getContext().getSelf(), error.channelId(), PeerText.of(error.data()));
+    }
+
+    private void received(ConnectionCommand.Received received) {
+        Message message = received.message();
+        int bytes = Intake.bytes(received, receivedBytes);
+        int kilobytes = 1 + bytes / 1_024;
+        receivedBytes = received.end();
         presence.heard();
         if (initialised && message instanceof OnionMessage onion
                 && services.onionMessages().filter(relay -> relay.received(peer, onion)).isEmpty()) {
@@ -184,7 +211,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             case ErrorMessage error -> {
                 log.log("peer {} refuses or fails channel {}: {}", peer.nodeId(), error.channelId(),
                         PeerText.of(error.data()));
-                forChannels(error);
+                forChannels(error, kilobytes);
             }
             case GossipMessage gossip -> services.gossip().tell(
                     new GossipCommand.FromPeer(getContext().getSelf(), peer.nodeId(), gossip));
@@ -192,7 +219,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             case ClosingComplete _ when !services.features().supports(Features.SIMPLE_CLOSE) ->
                     refuse("closing_complete without option_simple_close");
             case ClosingSig _ when !services.features().supports(Features.SIMPLE_CLOSE) -> { }
-            case ChannelMessage channel -> forChannels(channel);
+            case ChannelMessage channel -> forChannels(channel, kilobytes);
             case OnionMessage relayed -> { }
             case UnknownMessage unknown -> services.connections().heard(peer, unknown);
         }
@@ -242,18 +269,18 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         }
     }
 
-    private void forChannels(Message message) {
+    private void forChannels(Message message, int kilobytes) {
         if (attached) {
-            route(message);
+            route(message, kilobytes);
         } else {
-            early.add(new ChannelTraffic.Early(message, traffic.kilobytes()));
-            unanswered += traffic.kilobytes();
+            early.add(new Early(message, kilobytes));
+            unanswered += kilobytes;
         }
         pauseIfFull();
     }
 
     private void attach(ConnectionCommand.Attach attach) {
-        unanswered = traffic.isNewAnswer(introductions) ? 0 : unanswered;
+        unanswered = flow.isNewAcknowledgement(introductions) ? 0 : unanswered;
         if (attached) {
             return;
         }
@@ -265,14 +292,14 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         getContext().watchWith(attach.peer(), new ConnectionCommand.Gone());
         routes.putAll(attach.routes());
         attached = true;
-        early.forEach(said -> route(traffic.heardAgain(said)));
+        early.forEach(waiting -> route(waiting.message(), waiting.kilobytes()));
         early.clear();
     }
 
     /** A channel is awake. If it could not be read when it was told of the connection, it knows nothing of it. */
     private void route(ConnectionCommand.Route route) {
         routes.put(route.channelId(), route.ref());
-        traffic.woke(route.ref());
+        sequences.channelStarted(route.ref());
         takeStockSoon();
     }
 
@@ -283,35 +310,46 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         }
     }
 
-    private void route(Message said) {
-        if (!(said instanceof ChannelMessage message)) {
-            passOn(traffic.failed(getContext().getSelf(), (ErrorMessage) said, routes));
+    private void route(Message received, int kilobytes) {
+        ActorRef<ConnectionCommand> self = getContext().getSelf();
+        if (!(received instanceof ChannelMessage message)) {
+            PeerCommand.Failed error = failed((ErrorMessage) received);
+            sequences.rememberError(new ChannelCommand.LastError(self, error.channelId(), error.text()), routes);
+            passOn(error, kilobytes);
             takeStockSoon();
             return;
         }
         ChannelRef ref = routes.get(message.channelId());
-        if (ref != null && !traffic.maySend()) {
-            traffic.leaveOut(ref);
-            peer.close("nodes without a channel say too much");
-        } else if (ref != null) {
-            entities.channel(ref).tell(
-                    new ChannelCommand.FromPeer(getContext().getSelf(), traffic.send(ref), message));
+        if (ref != null) {
+            toChannel(ref, message, kilobytes);
         } else if (message instanceof OpenChannel open) {
-            passOn(new PeerCommand.Opening(getContext().getSelf(), open));
+            passOn(new PeerCommand.Opening(self, open), kilobytes);
         } else {
-            passOn(new PeerCommand.Unrouted(getContext().getSelf(), message));
+            passOn(new PeerCommand.Unrouted(self, message), kilobytes);
+        }
+    }
+
+    private void toChannel(ChannelRef ref, ChannelMessage message, int kilobytes) {
+        // A refused message uses up its number, so that the channel accepts none of the later ones.
+        long number = sequences.nextToChannel(ref);
+        if (flow.admitsToChannel(kilobytes)) {
+            flow.sent(ref, kilobytes);
+            entities.channel(ref).tell(new ChannelCommand.FromPeer(getContext().getSelf(), number, message));
+        } else {
+            flow.sent(ref, 0);
+            peer.close("nodes without a channel say too much");
         }
     }
 
     /** What is for no channel. The entity answers an introduction that it knows: then it has dealt with all before. */
-    private void passOn(PeerCommand message) {
-        if (!traffic.mayPassOn()) {
+    private void passOn(PeerCommand message, int kilobytes) {
+        if (!flow.admitsOutsideWindow()) {
             peer.close("nodes without a channel say too much");
             return;
         }
         entities.peer(peer.nodeId()).tell(message);
         boolean asked = unanswered >= MAX_EARLY;
-        unanswered += traffic.kilobytes();
+        unanswered += kilobytes;
         if (!asked && unanswered >= MAX_EARLY) {
             introductions = 0;
             introduce();
@@ -324,41 +362,47 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         String text = PeerText.of(warning.data());
         log.log("peer {} warns: {}", peer.nodeId(), text);
         ChannelRef ref = routes.get(warning.channelId());
-        if (ref != null && traffic.warn(ref)) {
+        if (ref != null && sequences.acceptWarning(ref)) {
             entities.channel(ref).tell(new ChannelCommand.Tell(new Command.PeerWarning(text)));
         }
     }
 
     private void fromChannel(ConnectionCommand.FromChannel from) {
-        if (traffic.receive(from.ref(), from.number())) {
-            logIfError(from.message());
-            traffic.tooMuch(peer.unflushedBytes()).ifPresentOrElse(peer::close, () -> peer.send(from.message()));
-        } else {
+        if (!sequences.acceptFromChannel(from.ref(), from.number())) {
             // The peer must not hear what comes after without what came before.
             peer.close("messages of a channel were lost inside this node");
+            return;
+        }
+        logIfError(from.message());
+        if (flow.isBacklogTooLarge(peer.unflushedBytes())) {
+            peer.close("the peer does not read what its channels say");
+        } else {
+            peer.send(from.message());
         }
     }
 
     private void speaks(ConnectionCommand.Speaks speaks) {
         services.connections().isThere(speaks.ref());
-        traffic.speaks(speaks.ref(), speaks.channel()).ifPresent(getContext()::unwatch);
+        sequences.register(speaks.ref(), speaks.channel()).ifPresent(getContext()::unwatch);
         getContext().watchWith(speaks.channel(), new ConnectionCommand.Gone());
     }
 
     private void leaves(ChannelRef ref) {
-        traffic.leaves(ref).ifPresent(getContext()::unwatch);
+        flow.channelEnded(ref);
+        sequences.remove(ref).ifPresent(getContext()::unwatch);
         routes.values().removeIf(ref::equals);
         services.connections().channelEnded(peer);
     }
 
     private void counted(ConnectionCommand.Counted counted) {
-        if (!traffic.counted(counted)) {
+        flow.acknowledged(counted.ref(), counted.consumed());
+        if (!sequences.confirm(counted)) {
             peer.close("messages of a channel were lost inside this node");
         }
     }
 
     private void resumeIfRoom() {
-        if (paused && attached && traffic.hasRoom() && unanswered < MAX_EARLY) {
+        if (paused && attached && flow.hasRoom() && unanswered < MAX_EARLY) {
             paused = false;
             readOn();
         }
@@ -372,10 +416,10 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private void pauseIfFull() {
-        if (!paused && (traffic.isFull() || unanswered >= MAX_EARLY)) {
+        if (!paused && (flow.isFull() || unanswered >= MAX_EARLY)) {
             paused = true;
             peer.pauseReading();
-            if (traffic.isFull()) {
+            if (flow.isFull()) {
                 getContext().getSelf().tell(new ConnectionCommand.TakeStock()); // behind what was read already
             } else {
                 takeStockSoon(); // or a few words for no channel would buy a message to each
@@ -396,7 +440,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     /** What else heartbeats are for: has each channel heard all that was sent to it, and we all that it has said? */
     private void takeStock() {
-        traffic.takeStock(getContext().getSelf(), (ref, message) -> entities.channel(ref).tell(message));
+        sequences.audit(getContext().getSelf(), (ref, message) -> entities.channel(ref).tell(message));
     }
 
     private void logIfError(Message sent) {

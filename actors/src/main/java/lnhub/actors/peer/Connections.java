@@ -102,9 +102,8 @@ public final class Connections {
                 .findFirst().ifPresent(Connections::giveWay);
     }
 
-    /** What counts the messages between a new connection and its channels. */
-    ChannelTraffic traffic(PeerConnection connection) {
-        return new ChannelTraffic(() -> hasOpenChannel.test(connection.nodeId()), borrowed, forNoChannel,
+    FlowControl flowControl(PeerConnection connection) {
+        return new FlowControl(() -> hasOpenChannel.test(connection.nodeId()), borrowed, forNoChannel,
                 more -> count(unheard, connection.nodeId(), more));
     }
 
@@ -222,12 +221,13 @@ public final class Connections {
     }
 
     /** What it has said to channels outlasts it, and none of them tells it any more when that is dealt with. */
-    void closed(PeerConnection connection, ChannelTraffic traffic, Entities entities) {
-        long owed = traffic.ended();
-        int length = traffic.length();
+    void closed(PeerConnection connection, FlowControl flow, Entities entities) {
+        long owed = flow.close();
+        int length = flow.sizeUnits();
         PublicKey peer = connection.nodeId();
-        CompletableFuture<Void> heard = CompletableFuture.allOf(traffic.burdened().map(ref -> heardBy(ref, entities))
-                .toArray(CompletableFuture<?>[]::new)).thenRun(() -> count(unheard, peer, -length));
+        CompletableFuture<Void> heard = CompletableFuture.allOf(flow.channelsWithLargeMessages()
+                .map(ref -> heardBy(ref, entities)).toArray(CompletableFuture<?>[]::new))
+                .thenRun(() -> count(unheard, peer, -length));
         if (owed > 0) {
             heard.thenRunAsync(() -> borrowed.addAndGet(-owed), later);
         }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.ChannelRef;
@@ -15,21 +14,20 @@ import org.junit.jupiter.api.Test;
 class QuietChannelsTest {
     private static final ChannelRef REF = new ChannelRef(Hashes.sha256(new byte[] {1}));
 
-    private final ChannelTraffic traffic = new ChannelTraffic(() -> true, new AtomicLong(), new Allowance(1),
-            more -> 0);
+    private final MessageSequences sequences = new MessageSequences();
 
     @BeforeEach
     void reestablished() {
-        traffic.send(REF);
-        traffic.receive(REF, 1);
+        sequences.nextToChannel(REF);
+        sequences.acceptFromChannel(REF, 1);
         assertThat(questions(1)).containsExactly(1L);
-        assertThat(traffic.counted(new ConnectionCommand.Counted(REF, 1, 1))).isTrue();
+        assertThat(sequences.confirm(new ConnectionCommand.Counted(REF, 1, 1))).isTrue();
     }
 
     private List<Long> questions(int heartbeats) {
         List<Long> asked = new ArrayList<>();
         for (int i = 0; i < heartbeats; i++) {
-            traffic.count((ref, sent) -> asked.add(sent));
+            sequences.auditUnconfirmed((ref, sent) -> asked.add(sent));
         }
         return asked;
     }
@@ -38,17 +36,17 @@ class QuietChannelsTest {
     @Test
     void aChannelWhoseLastWordWasLostIsAskedSomeTime() {
         assertThat(questions(10)).containsExactly(1L);
-        assertThat(traffic.counted(new ConnectionCommand.Counted(REF, 2, 1))).isFalse();
+        assertThat(sequences.confirm(new ConnectionCommand.Counted(REF, 2, 1))).isFalse();
     }
 
     @Test
     void aLateAnswerDoesNotSettleALaterQuestion() {
-        traffic.send(REF);
+        sequences.nextToChannel(REF);
         assertThat(questions(1)).containsExactly(2L);
         // This message is lost, and with it the question behind it.
-        traffic.send(REF);
+        sequences.nextToChannel(REF);
         assertThat(questions(1)).containsExactly(3L);
-        assertThat(traffic.counted(new ConnectionCommand.Counted(REF, 1, 2))).isTrue();
+        assertThat(sequences.confirm(new ConnectionCommand.Counted(REF, 1, 2))).isTrue();
         assertThat(questions(1)).containsExactly(3L);
     }
 }

@@ -162,17 +162,17 @@ class StrangerAgainTest extends PeerFixture {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void whoHasNoChannelMaySayAndLeaveUnreadWhatAStrangerMay(boolean hadOne) {
-        ChannelTraffic traffic = all.traffic(TestConnection.of(PEER, 1, true, 0));
+        FlowControl flow = all.flowControl(TestConnection.of(PEER, 1, true, 0));
         hasOpenChannel = hadOne;
-        traffic.send(CHANNEL);
-        assertThat(traffic.isFull()).isFalse();
+        flow.sent(CHANNEL, 1);
+        assertThat(flow.isFull()).isFalse();
         hasOpenChannel = false;
-        traffic.leaves(CHANNEL);
+        flow.channelEnded(CHANNEL);
 
-        IntStream.range(0, 32).forEach(i -> traffic.send(UNFUNDED));
+        IntStream.range(0, 32).forEach(i -> flow.sent(UNFUNDED, 1));
 
-        assertThat(List.of(traffic.isFull(), traffic.tooMuch(1 << 20).isPresent(),
-                IntStream.range(0, 100_000).anyMatch(i -> !traffic.mayPassOn())))
+        assertThat(List.of(flow.isFull(), flow.isBacklogTooLarge(1 << 20),
+                IntStream.range(0, 100_000).anyMatch(i -> !flow.admitsOutsideWindow())))
                 .as("read no further, hung up on for not reading, and for saying too much").containsOnly(true);
     }
 }

@@ -116,11 +116,11 @@ class UnheardLongMessagesTest extends PeerFixture {
         for (int again = 0; again < 9; again++) {
             FakeSocket other = new FakeSocket(PrivateKey.wrap(UNKNOWN.toArray()).publicKey(),
                     new LinkedBlockingQueue<>(), () -> 0);
-            ChannelTraffic traffic = connections.traffic(other);
-            while (!traffic.isFull()) {
-                traffic.send(new ChannelRef(UNKNOWN));
+            FlowControl flow = connections.flowControl(other);
+            while (!flow.isFull()) {
+                flow.sent(new ChannelRef(UNKNOWN), 1);
             }
-            connections.closed(other, traffic, entities);
+            connections.closed(other, flow, entities);
         }
     }
 
