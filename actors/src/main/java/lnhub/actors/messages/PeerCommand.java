@@ -158,6 +158,10 @@ public sealed interface PeerCommand {
     record Reconnect() implements PeerCommand {
     }
 
+    /** To itself: the next step in moving the peer's connection to this process. */
+    record Relocate() implements PeerCommand {
+    }
+
     /** To itself: go on with what waited for a write. */
     record Next() implements PeerCommand {
     }

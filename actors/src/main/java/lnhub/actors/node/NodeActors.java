@@ -98,6 +98,7 @@ import lnhub.actors.payment.Payments;
 import lnhub.actors.peer.ConnectionActor;
 import lnhub.actors.peer.ConnectionServices;
 import lnhub.actors.peer.Connections;
+import lnhub.actors.peer.HtlcDeadlines;
 import lnhub.actors.peer.InitMessages;
 import lnhub.actors.peer.Intake;
 import lnhub.actors.peer.Openings;
@@ -360,7 +361,8 @@ public final class NodeActors {
                         node -> graph.graph().hasCheckedChannel(node), settings.clock(),
                         Runtime.getRuntime().maxMemory()).beside(tables.unconfirmed()),
                 zeroFee, MAX_OPENING_PER_PEER, MAX_CHANNELS_PER_PEER, settings.clock(), Awakening.WITHIN,
-                awakening::ofPeer, feeds.peers()::tell, directory::needsPeer, permanentPeers::addresses);
+                awakening::ofPeer, feeds.peers()::tell, directory::needsPeer, permanentPeers::addresses,
+                new HtlcDeadlines(settings.channels(), outside.view()::height)::isNear);
         sharding.init(PlacedById.place(system, Entity.of(Entities.PEER, entity ->
                 PeerEntity.create(PublicKey.fromHex(entity.getEntityId()), services, entities,
                         self -> entity.getShard().tell(new ClusterSharding.Passivate<>(self)))), moves));

@@ -27,7 +27,7 @@ final class Dialler {
     /** How often it is looked whether a connection over which init is awaited is still there. */
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
     /** Whoever ends a connection wants it to be gone for a moment; but channels earn nothing meanwhile. */
-    private static final Duration REST = Duration.ofMinutes(1);
+    static final Duration AFTER_DISCONNECT = Duration.ofMinutes(1);
     private static final String TIMER = "reconnect";
     /** Of those that a peer announces, which may belong to anybody. */
     private static final int MAX_ADDRESSES = PeerCommand.Located.MOST;
@@ -86,9 +86,9 @@ final class Dialler {
         lost();
     }
 
-    /** The operator ends the connection. */
-    void rest() {
-        timers.startSingleTimer(TIMER, new PeerCommand.Reconnect(), REST);
+    /** Does not dial by itself for so long. */
+    void pause(Duration duration) {
+        timers.startSingleTimer(TIMER, new PeerCommand.Reconnect(), duration);
     }
 
     private void tellPresence(boolean online) {

@@ -52,6 +52,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     private final Backlog<PeerCommand, PeerEvent, PeerState> backlog;
     private final Map<Bytes32, ChannelRef> opening = new HashMap<>();
     private final Dialler dialler;
+    private final Relocation relocation;
     private final RollCall rollCall;
     private final OwnOpenings ownOpenings;
     private final Consumer<ActorRef<PeerCommand>> passivate;
@@ -93,6 +94,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         this.passivate = passivate;
         this.backlog = backlog;
         this.dialler = new Dialler(nodeId, services, context, timers);
+        this.relocation = new Relocation(nodeId, services, entities, context.getSelf(), timers);
         this.rollCall = new RollCall(entities, context.getSelf(), services.clock());
         this.ownOpenings = new OwnOpenings(services, context, timers, this::newRef, () -> current);
         this.unrecorded = new BegunChannels(services.openings(), entities, context.getSelf(), timers);
@@ -131,6 +133,9 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         switch (message) {
             case PeerCommand.Connected connected -> {
                 return connected(state, connected);
+            }
+            case PeerCommand.Relocate _ -> {
+                return relocation.advance().map(held -> attach(state, held)).orElse(Effect().none());
             }
             case PeerCommand.Disconnected gone -> disconnected(state, gone);
             case PeerCommand.Register register -> {
@@ -173,13 +178,22 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             connected.connection().tell(new ConnectionCommand.Attach(state.routes(), context.getSelf()));
             return Effect().none();
         }
-        if (replaced.equals(Optional.of(connected.connection()))) {
+        if (replaced.equals(Optional.of(connected.connection())) || relocation.withholds(connected.connection())) {
             return Effect().none();
         }
         if (!comings.take()) {
             connected.connection().tell(new ConnectionCommand.Close("it connects too often"));
             return Effect().none();
         }
+        if (relocation.holds(connected, state.channels().keySet(), () -> dialler.addresses(state))) {
+            dialler.pause(Relocation.CHECK_WITHIN.plus(Relocation.DIAL_FOR));
+            endCurrent(state, "replaced by a new connection");
+            return Effect().none();
+        }
+        return attach(state, connected);
+    }
+
+    private Effect<PeerEvent, PeerState> attach(PeerState state, PeerCommand.Connected connected) {
         current.ifPresent(old -> {
             replaced = Optional.of(old.connection());
             context.unwatch(old.connection());
@@ -229,12 +243,20 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     }
 
     private void disconnect(PeerState state, PeerCommand.Disconnect end) {
-        current.map(PeerCommand.Connected::connection).ifPresentOrElse(connection -> {
+        if (current.isEmpty()) {
+            end.replyTo().tell(new PeerCommand.Answer.Failure("it is not connected"));
+            return;
+        }
+        dialler.pause(Dialler.AFTER_DISCONNECT);
+        endCurrent(state, "the operator has ended it");
+        end.replyTo().tell(new PeerCommand.Answer.Done());
+    }
+
+    private void endCurrent(PeerState state, String why) {
+        current.map(PeerCommand.Connected::connection).ifPresent(connection -> {
             replaced = Optional.of(connection);
-            dialler.rest();
-            disconnected(state, new PeerCommand.Disconnected(connection, "the operator has ended it"));
-            end.replyTo().tell(new PeerCommand.Answer.Done());
-        }, () -> end.replyTo().tell(new PeerCommand.Answer.Failure("it is not connected")));
+            disconnected(state, new PeerCommand.Disconnected(connection, why));
+        });
     }
 
     /** The next incarnation knows nothing of this connection. */

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -29,10 +30,12 @@ import lnhub.protocol.units.ChannelRef;
  * @param presence told when the peer comes and goes; never blocks
  * @param needsPeer whether a channel has HTLCs and no connection
  * @param permanent where to dial a peer that is kept connected even without a channel; empty for any other
+ * @param nearDeadline see {@link HtlcDeadlines}
  */
 public record PeerServices(Transport transport, Wallet wallet,
         Function<PublicKey, List<PeerCommand.Address>> announced, Supplier<Bytes32> random, Openings openings,
         ZeroFeeOpenings zeroFee, int maxOpening, int maxChannels, InstantSource clock, Duration awakeWithin,
         Function<PublicKey, BooleanSupplier> allAwake, Consumer<PeerPresence> presence,
-        Predicate<ChannelRef> needsPeer, Function<PublicKey, List<PeerCommand.Address>> permanent) {
+        Predicate<ChannelRef> needsPeer, Function<PublicKey, List<PeerCommand.Address>> permanent,
+        Predicate<ChannelState> nearDeadline) {
 }

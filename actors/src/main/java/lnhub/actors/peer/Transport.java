@@ -57,6 +57,14 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
+     * Checks that this node answers at the address, within the limits of {@link #dialAgain}. The handshake is given up
+     * before act three (BOLT 8), so the peer does not learn who has asked and keeps its connection with us.
+     *
+     * @return fails if it does not answer
+     */
+    CompletionStage<Void> probe(PublicKey nodeId, String host, int port);
+
+    /**
      * Accepts connections. May be called for several addresses.
      *
      * @param port 0 for any free one

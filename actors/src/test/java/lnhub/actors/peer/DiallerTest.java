@@ -105,6 +105,11 @@ class DiallerTest {
         }
 
         @Override
+        public CompletionStage<Void> probe(PublicKey nodeId, String host, int port) {
+            throw new AssertionError("a dialler does not probe");
+        }
+
+        @Override
         public InetSocketAddress listen(String host, int port) {
             throw new AssertionError("a peer does not listen");
         }
@@ -124,7 +129,7 @@ class DiallerTest {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             Dialler dialler = new Dialler(PEER, new PeerServices(network, null, node -> announced, () -> ANY, null,
                     null, 8, 8, () -> now, Duration.ZERO, _ -> () -> true, presence -> { },
-                    _ -> hasHtlcs.getAsBoolean(), _ -> List.of()), context, timers);
+                    _ -> hasHtlcs.getAsBoolean(), _ -> List.of(), _ -> false), context, timers);
             dialler.lost();
             return Behaviors.receiveMessage(message -> {
                 switch (message) {

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import lnhub.actors.acceptor.Verdict;
 import lnhub.actors.cluster.TestClusters;
@@ -31,7 +32,9 @@ import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.rpc.FakeWallet;
+import lnhub.ops.lnrpc.Route;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
@@ -62,6 +65,9 @@ abstract class PeerFixture {
     volatile List<PeerCommand.Address> announced = List.of();
     volatile List<PeerCommand.Address> permanent = List.of();
     volatile boolean dialledAgain;
+    volatile Function<PeerCommand.Address, CompletionStage<Void>> probe =
+            _ -> CompletableFuture.failedStage(new ConnectException("nobody listens"));
+    volatile int height;
     volatile Optional<PeerConnection> answer = Optional.empty();
     private final AtomicInteger connections = new AtomicInteger();
     /** How much later it is for the entity. */
@@ -127,6 +133,16 @@ abstract class PeerFixture {
             }
 
             @Override
+            public CompletionStage<Void> probe(PublicKey nodeId, String host, int port) {
+                return probe.apply(new PeerCommand.Address(host, port));
+            }
+
+            @Override
+            public Route route(String host) {
+                return host.endsWith(".onion") ? Route.PROXY : Route.DIRECT;
+            }
+
+            @Override
             public InetSocketAddress listen(String host, int port) {
                 throw new AssertionError("a peer does not listen");
             }
@@ -141,7 +157,7 @@ abstract class PeerFixture {
         };
         return kit.spawn(PeerEntity.create(nodeId, new PeerServices(nowhere, wallet, node -> announced, this::random,
                 openings, zeroFee, 8, 100, clock, awakeWithin, _ -> () -> allAwake, presence::add, channels::needsPeer,
-                _ -> permanent),
+                _ -> permanent, new HtlcDeadlines(ChannelPolicy.DEFAULT, () -> height)::isNear),
                 new Entities(ClusterSharding.get(system)), passivated.ref()::tell));
     }
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import lnhub.protocol.crypto.HandshakeFailed;
 import lnhub.protocol.crypto.NoiseHandshake;
 import lnhub.protocol.crypto.NoiseHandshake.Established;
@@ -32,22 +33,24 @@ abstract sealed class HandshakeHandler extends ByteToMessageDecoder {
     }
 
     private final Duration timeout;
-    private final Outcome outcome;
+    private final Consumer<Throwable> failed;
     private Future<?> deadline;
     private boolean over;
 
-    private HandshakeHandler(Duration timeout, Outcome outcome) {
+    private HandshakeHandler(Duration timeout, Consumer<Throwable> failed) {
         this.timeout = timeout;
-        this.outcome = outcome;
+        this.failed = failed;
     }
 
     /** The side that dialled. */
     static final class Initiator extends HandshakeHandler {
         private final NoiseHandshake.Initiator noise;
+        private final Outcome outcome;
 
         Initiator(NoiseHandshake.Initiator noise, Duration timeout, Outcome outcome) {
-            super(timeout, outcome);
+            super(timeout, outcome::failed);
             this.noise = noise;
+            this.outcome = outcome;
         }
 
         @Override
@@ -66,7 +69,34 @@ abstract sealed class HandshakeHandler extends ByteToMessageDecoder {
             if (in.readableBytes() >= NoiseHandshake.ACT_TWO_SIZE) {
                 noise.readActTwo(take(in, NoiseHandshake.ACT_TWO_SIZE));
                 send(context, noise.actThree());
-                finish(context, noise.established());
+                finish(context, outcome, noise.established());
+            }
+        }
+    }
+
+    /** An initiator that hangs up after act two, which proves that the other side has the key of the node id. */
+    static final class Probe extends HandshakeHandler {
+        private final NoiseHandshake.Initiator noise;
+        private final Runnable answered;
+
+        Probe(NoiseHandshake.Initiator noise, Duration timeout, Runnable answered, Consumer<Throwable> failed) {
+            super(timeout, failed);
+            this.noise = noise;
+            this.answered = answered;
+        }
+
+        @Override
+        void begin(ChannelHandlerContext context) {
+            send(context, noise.actOne());
+        }
+
+        @Override
+        void read(ChannelHandlerContext context, ByteBuf in) throws HandshakeFailed {
+            if (in.readableBytes() >= NoiseHandshake.ACT_TWO_SIZE) {
+                noise.readActTwo(take(in, NoiseHandshake.ACT_TWO_SIZE));
+                end();
+                context.close();
+                answered.run();
             }
         }
     }
@@ -74,11 +104,13 @@ abstract sealed class HandshakeHandler extends ByteToMessageDecoder {
     /** The side that was dialled. */
     static final class Responder extends HandshakeHandler {
         private final NoiseHandshake.Responder noise;
+        private final Outcome outcome;
         private boolean answered;
 
         Responder(NoiseHandshake.Responder noise, Duration timeout, Outcome outcome) {
-            super(timeout, outcome);
+            super(timeout, outcome::failed);
             this.noise = noise;
+            this.outcome = outcome;
         }
 
         @Override
@@ -92,7 +124,7 @@ abstract sealed class HandshakeHandler extends ByteToMessageDecoder {
                 answered = true;
                 send(context, noise.actTwo(take(in, NoiseHandshake.ACT_ONE_SIZE)));
             } else if (answered && in.readableBytes() >= NoiseHandshake.ACT_THREE_SIZE) {
-                finish(context, noise.readActThree(take(in, NoiseHandshake.ACT_THREE_SIZE)));
+                finish(context, outcome, noise.readActThree(take(in, NoiseHandshake.ACT_THREE_SIZE)));
             }
         }
     }
@@ -141,7 +173,12 @@ abstract sealed class HandshakeHandler extends ByteToMessageDecoder {
         fail(context, reset ? new IOException(hungUp(), cause) : cause);
     }
 
-    final void finish(ChannelHandlerContext context, Established established) {
+    final void end() {
+        deadline.cancel(false);
+        over = true;
+    }
+
+    final void finish(ChannelHandlerContext context, Outcome outcome, Established established) {
         deadline.cancel(false);
         outcome.established(context, established);
         over = true;
@@ -155,7 +192,7 @@ abstract sealed class HandshakeHandler extends ByteToMessageDecoder {
             if (deadline != null) {
                 deadline.cancel(false);
             }
-            outcome.failed(why);
+            failed.accept(why);
             context.close();
         }
     }

@@ -208,10 +208,14 @@ public final class LightningTransport implements Transport {
 
     @Override
     public CompletionStage<PeerConnection> dialAgain(PublicKey nodeId, String host, int port) {
-        if (mayBeReplaced.getAsBoolean()) {
-            return CompletableFuture.failedStage(new IOException("another process may run this node by now"));
-        }
         return dial(nodeId, host, port, Opener.NODE);
+    }
+
+    @Override
+    public CompletionStage<Void> probe(PublicKey nodeId, String host, int port) {
+        return this.<Void>reach(host, port, Opener.NODE, (timeout, answered, failed) -> new HandshakeHandler.Probe(
+                new NoiseHandshake.Initiator(nodeKey, nodeId, ephemeralKey()), timeout,
+                () -> answered.complete(null), failed));
     }
 
     @Override
@@ -220,7 +224,21 @@ public final class LightningTransport implements Transport {
     }
 
     private CompletionStage<PeerConnection> dial(PublicKey nodeId, String host, int port, Opener opener) {
-        CompletableFuture<PeerConnection> dialled = new CompletableFuture<>();
+        return reach(host, port, opener, (timeout, dialled, failed) ->
+                initiator(nodeId, opener, timeout, dialled, failed));
+    }
+
+    /** What is done once the TCP connection stands. It completes the result, or reports the failure. */
+    @FunctionalInterface
+    private interface Handshake<T> {
+        HandshakeHandler begin(Duration timeout, CompletableFuture<T> result, Consumer<Throwable> failed);
+    }
+
+    private <T> CompletionStage<T> reach(String host, int port, Opener opener, Handshake<T> handshake) {
+        if (opener == Opener.NODE && mayBeReplaced.getAsBoolean()) {
+            return CompletableFuture.failedStage(new IOException("another process may run this node by now"));
+        }
+        CompletableFuture<T> dialled = new CompletableFuture<>();
         boolean isName = tor.looksUp(host);
         int places = isName && opener == Opener.NODE ? 1 : 0;
         if (!lookups.tryAcquire(places)) {
@@ -231,7 +249,7 @@ public final class LightningTransport implements Transport {
         Thread.Builder thread = isName ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
         thread.name("dial").start(() -> {
             try {
-                connect(nodeId, tor.destination(host, port), opener, dialled, failed);
+                connect(tor.destination(host, port), opener, handshake, dialled, failed);
             } catch (IOException | RuntimeException cannotConnect) {
                 failed.accept(cannotConnect);
             } finally {
@@ -241,8 +259,8 @@ public final class LightningTransport implements Transport {
         return dialled;
     }
 
-    private void connect(PublicKey nodeId, Destination destination, Opener opener,
-            CompletableFuture<PeerConnection> dialled, Consumer<Throwable> failed) throws IOException {
+    private <T> void connect(Destination destination, Opener opener, Handshake<T> handshake,
+            CompletableFuture<T> dialled, Consumer<Throwable> failed) throws IOException {
         if (closing) {
             throw new IllegalStateException("this node shuts down");
         }
@@ -259,7 +277,7 @@ public final class LightningTransport implements Transport {
         destination.connect(bootstrap, settings.handshakeTimeout(), channel -> {
             keepQueueShort(channel);
             channels.add(channel);
-            channel.pipeline().addLast(initiator(nodeId, opener, timeout, dialled, failed));
+            channel.pipeline().addLast(handshake.begin(timeout, dialled, failed));
         }).addListener(done -> {
             if (!done.isSuccess()) {
                 failed.accept(done.cause());

@@ -5,6 +5,7 @@ import static lnhub.node.transport.RecordingPeer.next;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -62,6 +63,26 @@ class LightningTransportTest {
         assertThat(again.incoming()).isFalse();
         assertThat(List.of(fromAlice, atBob, again)).extracting(PeerConnection::isWanted)
                 .containsExactly(true, false, false);
+    }
+
+    @Test
+    void aProbeFindsThePeerWithoutOpeningAConnection() throws Exception {
+        next(alice.opened);
+
+        alice.transport.probe(bob.nodeId(), "localhost", address.getPort()).toCompletableFuture()
+                .get(60, TimeUnit.SECONDS);
+
+        PeerConnection later = dial();
+        assertThat(next(alice.opened)).isSameAs(later);
+        later.send(new Ping(1, 0));
+        assertThat(next(bob.messages)).isEqualTo(new Ping(1, 0));
+        assertThat(bob.opened).as("only the later connection").hasSize(1);
+    }
+
+    @Test
+    void aProbeFailsWhereAnotherNodeListens() {
+        assertThat(alice.transport.probe(alice.nodeId(), "localhost", address.getPort()))
+                .failsWithin(60, TimeUnit.SECONDS).withThrowableThat().withCauseInstanceOf(IOException.class);
     }
 
     @Test
