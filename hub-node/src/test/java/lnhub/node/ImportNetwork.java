@@ -162,6 +162,11 @@ final class ImportNetwork implements AutoCloseable {
         return hub(lnd, processes, Optional.empty(), "");
     }
 
+    /** The same for a hub that is a new node. */
+    ImportedHub hub(int processes) throws IOException, SQLException {
+        return hub(null, processes);
+    }
+
     /** @see ImportedHub#init */
     ImportedHub hub(LndProcess lnd, int processes, Optional<String> seed, String settings)
             throws IOException, SQLException {

@@ -27,7 +27,10 @@ final class ImportedHub implements AutoCloseable {
     private final List<HubProcess> processes = new ArrayList<>();
     private final List<NodeFile> running = new ArrayList<>();
 
-    /** @param size how many processes; more than one are a cluster */
+    /**
+     * @param lnd null for a hub into which none moves
+     * @param size how many processes; more than one are a cluster
+     */
     ImportedHub(Path root, LndProcess lnd, int size) {
         this.root = root;
         this.lnd = lnd;
@@ -54,7 +57,7 @@ final class ImportedHub implements AutoCloseable {
                     hub { listen.port = %d, rpc.port = 0, rest.port = 0, health.enabled = false, cluster.port = 0 }
                     %s
                     %s
-                    """.formatted(folder.equals(folder()) ? lnd.address.getPort() : FreePort.find(),
+                    """.formatted(folder.equals(folder()) && lnd != null ? lnd.address.getPort() : FreePort.find(),
                     LocalCluster.Settings.PATIENT, settings), StandardOpenOption.APPEND);
         }
     }
@@ -147,6 +150,10 @@ final class ImportedHub implements AutoCloseable {
         try (var client = running.getFirst().client()) {
             Await.until("the cluster to settle", () -> LocalCluster.isSettled(client, folders.size()));
         }
+    }
+
+    List<NodeFile> running() {
+        return List.copyOf(running);
     }
 
     boolean runs() {
