@@ -211,8 +211,8 @@ public final class FakeNode implements NodeApi {
     }
 
     @Override
-    public CompletionStage<JournalWrites> journalWrites() {
-        return answer(new JournalWrites(5, 6, 7));
+    public CompletionStage<Counters> counters() {
+        return answer(new Counters(5, 6, 7, 8));
     }
 
     @Override

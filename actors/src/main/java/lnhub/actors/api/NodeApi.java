@@ -35,7 +35,7 @@ public interface NodeApi extends NodeParts {
 
     CompletionStage<NodeInfo> info();
 
-    CompletionStage<JournalWrites> journalWrites();
+    CompletionStage<Counters> counters();
 
     /** The processes that run this node, in the order of their addresses. */
     CompletionStage<List<NodeMember>> members();
@@ -153,8 +153,13 @@ public interface NodeApi extends NodeParts {
         }
     }
 
-    /** Written to the journal since this process began. @param bytes of the events, without what a database adds */
-    record JournalWrites(long transactions, long events, long bytes) {
+    /**
+     * Of this process, since it started.
+     *
+     * @param journalBytes of the events, without what a database adds
+     * @param clusterMessages sent to other processes
+     */
+    record Counters(long journalTransactions, long journalEvents, long journalBytes, long clusterMessages) {
     }
 
     /** @param network "regtest", "signet", "testnet", "testnet4" or "mainnet". @param uris nodeId@host:port */

@@ -31,6 +31,7 @@ import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.RoutingApi;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.api.WalletApi;
+import lnhub.actors.cluster.SentMessages;
 import lnhub.actors.funding.CloseStream;
 import lnhub.actors.funding.FundingAddresses;
 import lnhub.actors.funding.FundingCalls;
@@ -219,10 +220,10 @@ public final class HubApi implements NodeApi {
     }
 
     @Override
-    public CompletionStage<JournalWrites> journalWrites() {
+    public CompletionStage<Counters> counters() {
         CountedJournal.Written written = CountedJournal.written();
         return CompletableFuture.completedFuture(
-                new JournalWrites(written.transactions(), written.events(), written.bytes()));
+                new Counters(written.transactions(), written.events(), written.bytes(), SentMessages.count()));
     }
 
     @Override

@@ -41,6 +41,8 @@ public final class DrillCommand implements Callable<Integer> {
     @Option(names = "--from", paramLabel = "COMMIT", description = "start on the build of this commit, which the action"
             + " upgrade replaces by this one (default: start on this one, and upgrade to a release made for the drill)")
     private String from;
+    @Option(names = "--dialable", description = "the peers that pay listen, and announce their addresses")
+    private boolean dialable;
     @Option(names = "--seed", paramLabel = "N", description = "chooses the victims; the report has it")
     private Long seed;
     @Option(names = "--json", description = "print the report as JSON in the last line")
@@ -77,7 +79,7 @@ public final class DrillCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         DrillSettings settings = terminal.settings(() -> new DrillSettings(nodes, idlePeers, rate, seconds, actions,
-                seed == null ? System.nanoTime() : seed));
+                seed == null ? System.nanoTime() : seed).dialable(dialable));
         Drill drill = new Drill(from == null ? settings : startingFrom(settings), terminal::tell);
         return LastWords.of(Thread.currentThread()::interrupt, () -> {
             DrillReport report = drill.run();

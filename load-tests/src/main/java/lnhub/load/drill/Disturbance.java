@@ -10,6 +10,7 @@ import java.util.function.ToLongFunction;
 import lnhub.load.drill.Gaps.Longest;
 import lnhub.load.peer.SyntheticChannel;
 import lnhub.load.peer.SyntheticPeer;
+import lnhub.load.report.DrillReport;
 import lnhub.load.report.DrillReport.Spread;
 
 /**
@@ -23,6 +24,10 @@ final class Disturbance {
     private final Gaps gaps;
     private final Map<SyntheticChannel, Longest> all = new HashMap<>();
     private final Map<SyntheticChannel, Longest> elsewhere = new HashMap<>();
+    /** How many connections each peer had had when the turn began. */
+    private final Map<SyntheticPeer, Integer> connections = new HashMap<>();
+    private final Set<SyntheticChannel> hostedElsewhere = new HashSet<>();
+    private final Set<SyntheticChannel> disconnected = new HashSet<>();
     private final Set<Long> touched = new HashSet<>();
     /** Nothing is elsewhere before the first turn, and so nothing at all when the database is what is touched. */
     private Whereabouts before = Whereabouts.UNKNOWN;
@@ -41,6 +46,15 @@ final class Disturbance {
         peers.stream().filter(peer -> before.isElsewhere(peer.nodeId().toHex(), touched, now))
                 .flatMap(peer -> peer.channels().stream())
                 .forEach(channel -> elsewhere.merge(channel, longest.get(channel), Longest::or));
+        for (SyntheticPeer peer : peers) {
+            if (before.isHostedElsewhere(peer.nodeId().toHex(), touched, now)) {
+                hostedElsewhere.addAll(peer.channels());
+                if (peer.connections() != connections.get(peer)) {
+                    disconnected.addAll(peer.channels());
+                }
+            }
+            connections.put(peer, peer.connections());
+        }
         touched.clear();
         gaps.reunite();
         before = now;
@@ -64,6 +78,10 @@ final class Disturbance {
 
     Spread elsewhere(ToLongFunction<Longest> nanos) {
         return spread(elsewhere.values(), nanos);
+    }
+
+    DrillReport.OtherHosts otherHosts() {
+        return new DrillReport.OtherHosts(hostedElsewhere.size(), disconnected.size());
     }
 
     private static Spread spread(Collection<Longest> channels, ToLongFunction<Longest> nanos) {

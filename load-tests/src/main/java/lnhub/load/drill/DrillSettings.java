@@ -16,9 +16,10 @@ import lnhub.node.sandbox.processes.HubProcess;
  * @param seconds that the actions share evenly; one that the hub needs longer to get over has longer
  * @param seed chooses the victims
  * @param from the bin/hub of an earlier commit's checkout, which the hub runs until it is upgraded to this build
+ * @param dialable whether the hub can dial the peers that pay
  */
 public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, List<Action> actions, long seed,
-        Optional<Path> from) {
+        Optional<Path> from, boolean dialable) {
     /** A hub lets no peer open more of them at once. */
     public static final int CHANNELS_EACH = 8;
     private static final int MOST = 9;
@@ -58,12 +59,16 @@ public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, Lis
 
     /** For a hub that starts on this build. */
     public DrillSettings(int nodes, int idlePeers, int rate, int seconds, List<Action> actions, long seed) {
-        this(nodes, idlePeers, rate, seconds, actions, seed, Optional.empty());
+        this(nodes, idlePeers, rate, seconds, actions, seed, Optional.empty(), false);
     }
 
     /** The same for a hub that starts on another. */
     public DrillSettings from(Path launcher) {
-        return new DrillSettings(nodes, idlePeers, rate, seconds, actions, seed, Optional.of(launcher));
+        return new DrillSettings(nodes, idlePeers, rate, seconds, actions, seed, Optional.of(launcher), dialable);
+    }
+
+    public DrillSettings dialable(boolean wanted) {
+        return new DrillSettings(nodes, idlePeers, rate, seconds, actions, seed, from, wanted);
     }
 
     /** Payments leave at their own times, whatever happens; in turn, or chance alone would leave gaps of a second. */
@@ -73,7 +78,7 @@ public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, Lis
                 "warm-up=" + (many ? 3_000 : 500), "in-flight=10", "rate=" + rate, "in-turn=true",
                 "senders=" + (many ? 12 : 6), "receivers=" + (many ? 13 : 6), "idle=" + idlePeers,
                 "channels-each=" + (many ? CHANNELS_EACH : 1), "hub.journal=postgres", "hub.processes=" + nodes,
-                "hub.wired=" + actions.contains(Action.PARTITION),
+                "dialable=" + dialable, "hub.wired=" + actions.contains(Action.PARTITION),
                 "hub.launcher=" + HubProcess.quoted(from.map(Path::toString).orElse("")),
                 "hub.jvm=\"-Xmx" + (many ? 1024 : 512) + "m " + HubProcess.COLLECTOR + compiler() + "\""));
     }

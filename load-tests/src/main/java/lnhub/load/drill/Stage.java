@@ -195,7 +195,7 @@ final class Stage {
                 payments.retried() - retried, payments.unpaid() - failed, gaps.longestPaymentMs(), gap.p50Ms(),
                 gap.p99Ms(), gap.maxMs(), disturbance.ofAll(Longest::standstillNanos),
                 disturbance.elsewhere(Longest::gapNanos), disturbance.elsewhere(Longest::standstillNanos),
-                timeline.steps(logs));
+                disturbance.otherHosts(), timeline.steps(logs));
     }
 
     /** Until a payment has settled over every channel that is not over yet now. @param means for the timeline */

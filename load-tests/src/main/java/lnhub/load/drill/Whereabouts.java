@@ -42,7 +42,9 @@ record Whereabouts(Map<String, Long> hosts, Map<String, Long> connections) {
             Map<Integer, InetSocketAddress> led = cluster.led();
             for (Peer peer : hub.client().lightning().listPeers(ListPeersRequest.getDefaultInstance()).getPeersList()) {
                 int port = Integer.parseInt(peer.getAddress().substring(peer.getAddress().lastIndexOf(':') + 1));
-                Optional.ofNullable(led.get(port)).map(pids::get)
+                // Only its host dials a peer with channels.
+                (peer.getInbound() ? Optional.ofNullable(led.get(port)).map(pids::get)
+                        : Optional.ofNullable(hosts.get(peer.getPubKey())))
                         .ifPresent(pid -> connections.put(peer.getPubKey(), pid));
             }
         } catch (StatusRuntimeException | NoSuchElementException notNow) {
@@ -62,7 +64,12 @@ record Whereabouts(Map<String, Long> hosts, Map<String, Long> connections) {
      * that is part of what happens. A move between the others is not, and counts as a disturbance.
      */
     boolean isElsewhere(String peer, Set<Long> touched, Whereabouts afterwards) {
-        return hosts.containsKey(peer) && connections.containsKey(peer) && !isAt(peer, touched)
+        return connections.containsKey(peer) && !isAt(peer, touched) && isHostedElsewhere(peer, touched, afterwards);
+    }
+
+    /** The same of its host alone, wherever its connection is. */
+    boolean isHostedElsewhere(String peer, Set<Long> touched, Whereabouts afterwards) {
+        return hosts.containsKey(peer) && !touched.contains(hosts.get(peer))
                 && hosts.containsValue(afterwards.hosts.getOrDefault(peer, hosts.get(peer)));
     }
 }

@@ -39,6 +39,7 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
     /** Over which channel the hub has passed on those that are under way. */
     private final Map<Bytes32, SyntheticChannel> lastHops = new ConcurrentHashMap<>();
     private final LongAdder doubleForwards = new LongAdder();
+    private final LongAdder settledInAll = new LongAdder();
     private final int retries;
     private final Onlooker onlooker;
     private final AtomicLong arrivals = new AtomicLong();
@@ -98,6 +99,11 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
     /** HTLCs that the hub has passed on though it had done so before, or had ended them already. */
     public long doubleForwards() {
         return doubleForwards.sum();
+    }
+
+    /** Payments that have settled, whether they count or not. */
+    public long settledInAll() {
+        return settledInAll.sum();
     }
 
     /** Payments that do not count. */
@@ -257,6 +263,7 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
         }
         if (outcome == Outcome.SETTLED) {
             conservation.settled(payment);
+            settledInAll.increment();
         }
         if (outcome == Outcome.REFUSED && leavesAtItsTime(payment)) {
             retry(payment, payment.retries(), outcome);

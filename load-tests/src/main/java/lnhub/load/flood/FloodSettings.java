@@ -46,7 +46,7 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
 
     /** Who pays whom, and how these peers behave. */
     record Crowd(int senders, int receivers, int idle, int channelsEach, long capacitySat, boolean bothWays,
-            double popularity, int gatherMs, int checkEvery) {
+            double popularity, int gatherMs, int checkEvery, boolean dialable) {
         int size() {
             return payers() + idle;
         }
@@ -164,7 +164,7 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
                 whole(c, "idle", 0, MOST_PEERS),
                 whole(c, "channels-each", 1, 8), range(c, "capacity-sat", 100_000, MOST_SAT),
                 c.getBoolean("both-ways"), number(c, "popularity", 10), whole(c, "gather-ms", 0, 10_000),
-                whole(c, "check-every", 1, MOST_PAYMENTS));
+                whole(c, "check-every", 1, MOST_PAYMENTS), c.getBoolean("dialable"));
         Amounts amounts = new Amounts(range(c, "amount-sat", 1, MOST_SAT / 50), number(c, "spread", 10));
         Failures failures = new Failures(number(c, "fail-at-payee", 1), number(c, "fail-at-hub", 1),
                 number(c, "held", 1), whole(c, "held-seconds", 1, MOST_SECONDS),

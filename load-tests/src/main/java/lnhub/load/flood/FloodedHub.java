@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import lnhub.load.peer.Crowd;
 import lnhub.load.peer.JournalRows;
 import lnhub.load.peer.ReadyMadeChannels;
@@ -13,6 +14,7 @@ import lnhub.load.peer.SyntheticPeer;
 import lnhub.node.sandbox.processes.Await;
 import lnhub.node.sandbox.processes.LocalCluster;
 import lnhub.protocol.crypto.NodeSeed;
+import lnhub.protocol.wire.Message;
 
 /** A hub with channels to peers that are played, ready for their payments. */
 public final class FloodedHub implements AutoCloseable {
@@ -53,6 +55,9 @@ public final class FloodedHub implements AutoCloseable {
                 settings.seed(), wanted.gatherMs(), wanted.checkEvery(), flood));
         try {
             flooded.openChannels();
+            if (wanted.dialable()) {
+                flooded.makeDialable();
+            }
             if (idle) {
                 flooded.connectIdle();
             }
@@ -78,6 +83,24 @@ public final class FloodedHub implements AutoCloseable {
         planner = new Planner(settings, hub.nodeId(), crowd.peers());
         planner.height(hub.coins().height());
         conservation = new Conservation(crowd.peers());
+    }
+
+    /** The payers listen, announce their addresses and connect anew. No payment may be in flight. */
+    public void makeDialable() throws IOException, InterruptedException {
+        Map<SyntheticPeer, List<Message>> gossip = crowd.listen(payers(), hub.coins());
+        int height = hub.coins().height();
+        planner.height(height);
+        Await await = new Await(SETTLED_IN_SECONDS);
+        await.until("the hub to see the blocks of the announced channels", () -> hub.hasSeen(height));
+        gossip.forEach((peer, messages) -> messages.forEach(peer::send));
+        for (SyntheticPeer peer : payers()) {
+            await.until("the hub to learn the address of " + peer, () -> hub.knowsAddressOf(peer.nodeId()));
+        }
+        crowd.reconnect(payers());
+        await.until("the channels to resume", () -> payers().stream().flatMap(peer -> peer.channels().stream())
+                .allMatch(SyntheticChannel::isUp));
+        await.until("every process to know that", () -> hub.hasActive(payers().size()
+                * settings.crowd().channelsEach()));
     }
 
     /** Its mnemonic; a date may stand below. */

@@ -1,5 +1,6 @@
 package lnhub.load.flood;
 
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import lnhub.load.peer.Coins;
 import lnhub.load.report.FloodReport;
 import lnhub.node.NodeFile;
@@ -41,7 +43,9 @@ import lnhub.ops.hubrpc.MembersRequest;
 import lnhub.ops.hubrpc.StatsRequest;
 import lnhub.ops.hubrpc.StatsResponse;
 import lnhub.ops.lnrpc.GetInfoRequest;
+import lnhub.ops.lnrpc.GetInfoResponse;
 import lnhub.ops.lnrpc.ListChannelsRequest;
+import lnhub.ops.lnrpc.NodeInfoRequest;
 import lnhub.protocol.crypto.PublicKey;
 
 /** The hub that a flood loads: one that runs, or one in processes of its own, with its chain. */
@@ -193,7 +197,8 @@ public final class HubUnderTest implements AutoCloseable {
         return coins;
     }
 
-    private List<StatsResponse> stats() {
+    /** Of each of its processes. */
+    public List<StatsResponse> stats() {
         if (foreignPid.isPresent()) {
             return List.of(StatsResponse.newBuilder().setCpuMs(ProcessUsage.cpuMs(foreignPid.getAsLong()))
                     .setRssBytes(ProcessUsage.rssBytes(foreignPid.getAsLong())).build());
@@ -224,6 +229,31 @@ public final class HubUnderTest implements AutoCloseable {
     public long aliveBytes() {
         return clients().stream().mapToLong(client -> client.hub().stats(StatsRequest.newBuilder()
                 .setCollectGarbage(true).build()).getHeapUsedBytes()).sum();
+    }
+
+    /** Whether all its processes have. */
+    boolean hasSeen(int height) {
+        return infos().allMatch(info -> info.getBlockHeight() >= height);
+    }
+
+    /** Whether all its processes count at least so many active channels. */
+    boolean hasActive(int channels) {
+        return infos().allMatch(info -> info.getNumActiveChannels() >= channels);
+    }
+
+    private Stream<GetInfoResponse> infos() {
+        return clients().stream().map(client -> client.lightning().getInfo(GetInfoRequest.getDefaultInstance()));
+    }
+
+    /** Whether the graph of each of its processes has one. */
+    boolean knowsAddressOf(PublicKey node) {
+        NodeInfoRequest request = NodeInfoRequest.newBuilder().setPubKey(node.toHex()).build();
+        try {
+            return clients().stream()
+                    .allMatch(client -> client.lightning().getNodeInfo(request).getNode().getAddressesCount() > 0);
+        } catch (StatusRuntimeException notInGraph) {
+            return false;
+        }
     }
 
     /** How long the slowest of its processes takes for GetInfo. */

@@ -30,9 +30,9 @@ import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.RevokedQueue;
+import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.LocalChannelSigner;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.NodeSeed;
@@ -47,6 +47,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.Message;
 
 /** All the peers of one hub, on a few threads. */
 public final class Crowd implements AutoCloseable {
@@ -176,6 +177,20 @@ public final class Crowd implements AutoCloseable {
         }
     }
 
+    /** Has these peers listen. @return the gossip with which each announces its address */
+    public Map<SyntheticPeer, List<Message>> listen(List<SyntheticPeer> some, Coins coins)
+            throws InterruptedException {
+        return new AddressAnnouncements(this).prepare(some, coins);
+    }
+
+    /** Each ends its connection and dials again. One after the other, or the hub would dial the last ones first. */
+    public void reconnect(List<SyntheticPeer> some) throws InterruptedException {
+        for (SyntheticPeer peer : some) {
+            peer.leave();
+            await("a reconnection", List.of(peer.connect()));
+        }
+    }
+
     // --- channels ---
 
     private record Begun(SyntheticPeer peer, ChannelSigner signer, PureChannel opening) {
@@ -295,7 +310,7 @@ public final class Crowd implements AutoCloseable {
     @Override
     public void close() {
         leaving = true;
-        peers.forEach(SyntheticPeer::leave);
+        peers.forEach(SyntheticPeer::end);
         transport.close();
         threads.shutdownNow();
     }

@@ -40,7 +40,7 @@ import lnhub.protocol.wire.Pong;
 import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.Warning;
 
-/** One node with its connection and its channels to the hub. It takes no part in gossip. */
+/** One node with its connection and its channels to the hub. It ignores gossip. */
 public final class SyntheticPeer {
     /** Compulsory where a node without it has no channel with anybody; no gossip_queries, so nobody asks for it. */
     private static final Features FEATURES = Features.of(Features.DATA_LOSS_PROTECT, Features.VAR_ONION_OPTIN,
@@ -62,6 +62,7 @@ public final class SyntheticPeer {
     private final PrivateKey key;
     private final Crowd crowd;
     private final AtomicInteger turns = new AtomicInteger();
+    private final AtomicInteger connections = new AtomicInteger();
     private final LightningTransport transport;
     /** Those that are being opened or closed. */
     private final Map<Bytes32, PureChannel> changing = new ConcurrentHashMap<>();
@@ -73,6 +74,8 @@ public final class SyntheticPeer {
     private volatile Link link = new Link(Optional.empty(), new CompletableFuture<>(),
             CompletableFuture.completedFuture(null), new AtomicInteger());
     private volatile boolean leaving;
+    /** Whether the hub can dial it, and may close a connection in order to. */
+    private volatile boolean dialable;
 
     /** The one connection that there is, or the last one. @param greeted once the hub's init is there */
     private record Link(Optional<PeerConnection> connection, CompletableFuture<Void> greeted,
@@ -86,7 +89,7 @@ public final class SyntheticPeer {
         this.number = number;
         this.key = key;
         this.crowd = crowd;
-        this.transport = threads.sharing(key, Inbound::new);
+        this.transport = threads.sharing(key, this::accept);
     }
 
     public PublicKey nodeId() {
@@ -126,10 +129,35 @@ public final class SyntheticPeer {
         return here.greeted.isDone() && !here.ended.isDone();
     }
 
+    /** How many connections it has had. */
+    public int connections() {
+        return connections.get();
+    }
+
+    /** From now on it accepts the hub's connections, on loopback. */
+    InetSocketAddress listen() {
+        dialable = true;
+        return transport.listen("127.0.0.1", 0);
+    }
+
+    /** Like lnd it keeps the connection that it has, and closes a second one after the handshake. */
+    private synchronized Transport.Inbound accept(PeerConnection connection) {
+        if (!link.ended.isDone() || leaving) {
+            connection.close("already connected, or away");
+            return new Refused();
+        }
+        connections.incrementAndGet();
+        return new Inbound(connection);
+    }
+
     /** Completes when both have sent init; its channels then resume. An earlier connection must end first. */
     CompletableFuture<Void> connect() {
         InetSocketAddress hub = crowd.hub();
-        return link.ended.thenCompose(gone -> {
+        Link former = link;
+        if (dialable && !leaving && !former.ended.isDone()) {
+            return former.greeted;
+        }
+        return former.ended.thenCompose(gone -> {
             leaving = false;
             return transport.dial(crowd.hubId(), hub.getHostString(), hub.getPort());
         }).thenCompose(connection -> link.greeted);
@@ -184,12 +212,31 @@ public final class SyntheticPeer {
         });
     }
 
-    void send(Message message) {
+    /** Without a connection it is dropped. */
+    public void send(Message message) {
         link.connection.ifPresent(connection -> connection.send(message));
+    }
+
+    private static final class Refused implements Transport.Inbound {
+        @Override
+        public void message(Message message) {
+            // The hub's init may arrive before the close.
+        }
+
+        @Override
+        public void malformed(MalformedMessage why) {
+            // The connection is closed anyway.
+        }
+
+        @Override
+        public void closed(String why) {
+            // The peer never used it.
+        }
     }
 
     private final class Inbound implements Transport.Inbound {
         private final Link here;
+        private boolean resumed;
 
         Inbound(PeerConnection connection) {
             here = new Link(connection);
@@ -200,6 +247,7 @@ public final class SyntheticPeer {
         @Override
         public void message(Message message) {
             here.silent.set(0);
+            resumed |= message instanceof ChannelMessage;
             try {
                 hear(message, here);
             } catch (IllegalStateException | IllegalArgumentException broken) {
@@ -220,10 +268,13 @@ public final class SyntheticPeer {
             channels.forEach(SyntheticChannel::disconnected);
             changing.values().forEach(pure -> pure.failed(reason));
             // With the end of this connection the next one begins, if it was waited for.
-            boolean unasked = !leaving && !awaited;
+            boolean unasked = !leaving && (!awaited || here.connection.orElseThrow().incoming());
             here.ended.complete(null);
             if (unasked) {
-                crowd.broken(SyntheticPeer.this + ": " + reason);
+                // A cluster may close a connection over which no channel has resumed, to dial from their host.
+                if (!dialable || resumed) {
+                    crowd.broken(SyntheticPeer.this + ": " + reason);
+                }
                 comeBackSoon();
             }
         }
@@ -325,6 +376,14 @@ public final class SyntheticPeer {
     public synchronized void release(long amountMsat) {
         reserved--;
         reservedMsat -= amountMsat;
+    }
+
+    /** Leaves for good, and stops listening. */
+    void end() {
+        leave();
+        if (dialable) {
+            transport.stopListening();
+        }
     }
 
     @Override

@@ -30,7 +30,7 @@ public record DrillReport(long seed, int nodes, long settled, long failed, List<
      */
     public record Act(String action, double seconds, long settled, long retried, long failed, double longestPaymentMs,
             double gapP50Ms, double gapP99Ms, double gapMaxMs, Spread standstill, Spread gapElsewhere,
-            Spread standstillElsewhere, List<Step> timeline) {
+            Spread standstillElsewhere, OtherHosts otherHosts, List<Step> timeline) {
 
         private String rows() {
             Spread gap = new Spread(standstill.channels, gapP50Ms, gapP99Ms, gapMaxMs);
@@ -50,6 +50,14 @@ public record DrillReport(long seed, int nodes, long settled, long failed, List<
         private String seconds() {
             return String.format(Locale.ROOT, "%6.2f %6.2f %6.2f", p50Ms / 1000, p99Ms / 1000, maxMs / 1000);
         }
+    }
+
+    /**
+     * The channels whose host was not touched.
+     *
+     * @param disconnected those of them that lost their peer's connection
+     */
+    public record OtherHosts(int channels, int disconnected) {
     }
 
     /** @param seconds since the action began */
@@ -73,6 +81,10 @@ public record DrillReport(long seed, int nodes, long settled, long failed, List<
             text.append(String.format(Locale.ROOT, "%n%s%n", act.action));
             act.timeline.forEach(step -> text.append(String.format(Locale.ROOT, "  %6.1f s  %s%n", step.seconds,
                     step.what)));
+            if (act.otherHosts.channels > 0) {
+                text.append(String.format(Locale.ROOT, "  of %d channels on other hosts, %d lost their connection%n",
+                        act.otherHosts.channels, act.otherHosts.disconnected));
+            }
         }
         text.append("""
 

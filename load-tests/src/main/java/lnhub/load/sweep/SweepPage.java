@@ -9,6 +9,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import lnhub.load.report.Chart;
 import lnhub.load.report.FloodReport;
+import lnhub.load.report.Median;
 import lnhub.load.report.ReportPage;
 import lnhub.node.sandbox.lab.Markup;
 
@@ -94,8 +95,7 @@ public final class SweepPage {
     }
 
     private static double median(List<FloodReport> reports, ToDoubleFunction<FloodReport> figure) {
-        double[] sorted = reports.stream().mapToDouble(figure).sorted().toArray();
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+        return Median.of(reports.stream().mapToDouble(figure));
     }
 
     /** For a terminal. */

@@ -36,6 +36,19 @@ class DrillIT {
     }
 
     @Test
+    void aKillDisconnectsNoDialablePeerOfAnotherHost() throws Exception {
+        DrillSettings settings = new DrillSettings(3, 0, RATE, 0, List.of(Action.KILL), SEED).dialable(true);
+
+        DrillReport report = new Drill(settings, System.out::println).run();
+
+        System.out.println(report.text());
+        assertThat(report.held()).as(report.text()).isTrue();
+        DrillReport.OtherHosts others = report.actions().getFirst().otherHosts();
+        assertThat(others.channels()).as(report.text()).isPositive();
+        assertThat(others.disconnected()).as(report.text()).isZero();
+    }
+
+    @Test
     void nothingIsLostWhateverHappens() throws Exception {
         System.out.println("proof.seed=" + SEED);
         List<Action> actions = Action.possible();

@@ -41,7 +41,7 @@ final class HubService extends HubGrpc.HubImplBase {
 
     @Override
     public void stats(StatsRequest request, StreamObserver<StatsResponse> caller) {
-        Answers.one(caller, node::journalWrites, written -> ProcessStats.now(request.getCollectGarbage(), written));
+        Answers.one(caller, node::counters, counters -> ProcessStats.now(request.getCollectGarbage(), counters));
     }
 
     @Override

@@ -19,7 +19,7 @@ final class ProcessStats {
     }
 
     /** @param collectGarbage first, so that the heap used is what is alive */
-    static StatsResponse now(boolean collectGarbage, NodeApi.JournalWrites written) {
+    static StatsResponse now(boolean collectGarbage, NodeApi.Counters counters) {
         if (collectGarbage) {
             ManagementFactory.getMemoryMXBean().gc();
         }
@@ -33,9 +33,10 @@ final class ProcessStats {
                 .setGcMs(ManagementFactory.getGarbageCollectorMXBeans().stream()
                         .mapToLong(GarbageCollectorMXBean::getCollectionTime).filter(ms -> ms > 0).sum())
                 .setThreads(ManagementFactory.getThreadMXBean().getThreadCount())
-                .setJournalTransactions(written.transactions())
-                .setJournalEvents(written.events())
-                .setJournalBytes(written.bytes())
+                .setJournalTransactions(counters.journalTransactions())
+                .setJournalEvents(counters.journalEvents())
+                .setJournalBytes(counters.journalBytes())
+                .setClusterMessagesSent(counters.clusterMessages())
                 .build();
     }
 

@@ -205,8 +205,8 @@ final class SimulatedNode implements NodeApi {
     }
 
     @Override
-    public CompletionStage<JournalWrites> journalWrites() {
-        return now(new JournalWrites(0, 0, 0));
+    public CompletionStage<Counters> counters() {
+        return now(new Counters(0, 0, 0, 0));
     }
 
     @Override

@@ -1,0 +1,2 @@
+/** What a cluster costs beyond as many separate hubs with the same load in all. */
+package lnhub.load.scale;
