@@ -12,7 +12,8 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import lnhub.ops.hubrpc.Member;
+import lnhub.ops.hubrpc.MembersRequest;
 import lnhub.ops.hubrpc.MetricsRequest;
 import lnhub.ops.lnrpc.CommitmentType;
 import lnhub.protocol.crypto.PublicKey;
@@ -143,18 +144,16 @@ class InteropRelocationIT {
     }
 
     private static boolean hosts(NodeFile process, PeerProcess peer) {
-        return metric(process, "hub_channel_active{").anyMatch(line -> line.contains(peer.nodeId().toHex()));
+        try (var client = process.client()) {
+            return client.hub().metrics(MetricsRequest.getDefaultInstance()).getText().lines()
+                    .anyMatch(line -> line.startsWith("hub_channel_active{") && line.contains(peer.nodeId().toHex()));
+        }
     }
 
     private static long connectionsOf(NodeFile process) {
-        return metric(process, "hub_connections").mapToLong(line ->
-                Math.round(Double.parseDouble(line.substring(line.lastIndexOf(' '))))).sum();
-    }
-
-    private static Stream<String> metric(NodeFile process, String prefix) {
         try (var client = process.client()) {
-            return client.hub().metrics(MetricsRequest.getDefaultInstance()).getText().lines()
-                    .filter(line -> line.startsWith(prefix));
+            return client.hub().members(MembersRequest.getDefaultInstance()).getMembersList().stream()
+                    .filter(Member::getAnswers).findFirst().orElseThrow().getLoad().getConnections();
         }
     }
 }

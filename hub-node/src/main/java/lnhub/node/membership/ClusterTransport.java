@@ -36,6 +36,18 @@ public final class ClusterTransport {
             }
             """);
 
+    /** No other process can join, so Akka need not look for one several times a second. */
+    private static final Config ALONE = ConfigFactory.parseString("""
+            akka.cluster {
+              gossip-interval = 10 s
+              unreachable-nodes-reaper-interval = 10 s
+              failure-detector.heartbeat-interval = 10 s
+              sharding.rebalance-interval = 1 hour
+              # A process that stops waits for the next of these.
+              leader-actions-interval = 500 ms
+            }
+            """);
+
     private ClusterTransport() {
     }
 
@@ -51,7 +63,8 @@ public final class ClusterTransport {
                 "akka.remote.artery.canonical.port", reached.getPort(),
                 "akka.remote.artery.bind.hostname", listen.map(it -> it.getAddress().getHostAddress()).orElse(""),
                 "akka.remote.artery.bind.port", listen.map(it -> String.valueOf(it.getPort())).orElse("")));
-        return cluster.tls().map(ClusterTransport::mutual).orElse(ConfigFactory.empty()).withFallback(address);
+        return cluster.tls().map(ClusterTransport::mutual).orElse(ConfigFactory.empty()).withFallback(address)
+                .withFallback(cluster.enabled() ? ConfigFactory.empty() : ALONE);
     }
 
     /**
