@@ -1,2 +1,2 @@
-/** The command lines of this module: {@code flood}, {@code sweep}, {@code drill} and {@code idle}. */
+/** The command lines of this module: {@code flood}, {@code sweep}, {@code scale}, {@code drill} and {@code idle}. */
 package lnhub.load.command;
