@@ -39,8 +39,8 @@ final class Relocation {
     static final Duration DIAL_FOR = Duration.ofSeconds(3);
     /** lnd waits longer before it redials after each short connection, so failures must be rare. */
     static final Duration PAUSE_AFTER_FAILURE = Duration.ofHours(1);
-    /** Bounds the reconnections of a peer that drops our connection in favour of its own. */
-    static final Duration PAUSE_AFTER_SUCCESS = Duration.ofMinutes(1);
+    /** Between any two attempts. It bounds the probes that a peer can cause by reconnecting. */
+    static final Duration LEAST_PAUSE = Duration.ofMinutes(1);
     /** The peer must have noticed the close, or it refuses the dial. */
     private static final Duration DIAL_EVERY = Duration.ofMillis(100);
     private static final String TIMER = "relocation";
@@ -101,7 +101,7 @@ final class Relocation {
         boolean elsewhere = arrived.connection().path().address().hasGlobalScope();
         if (sentAway) {
             sentAway = false;
-            pause(elsewhere ? PAUSE_AFTER_FAILURE : PAUSE_AFTER_SUCCESS);
+            pause(elsewhere ? PAUSE_AFTER_FAILURE : LEAST_PAUSE);
             return false;
         }
         if (!elsewhere || channels.isEmpty() || services.clock().instant().isBefore(pausedUntil)) {
@@ -113,6 +113,7 @@ final class Relocation {
         if (direct.isEmpty()) {
             return false;
         }
+        pause(LEAST_PAUSE);
         Stage.Checking checking = new Stage.Checking(arrived, probe(direct), haveTime(channels));
         checking.reachable().thenRun(this::wake);
         checking.hasTime().thenRun(this::wake);

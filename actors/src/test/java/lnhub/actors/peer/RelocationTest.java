@@ -154,7 +154,7 @@ class RelocationTest extends PeerFixture {
         arrivesAtItsHost();
         isTakenElsewhereWithoutAProbe();
 
-        later = Relocation.PAUSE_AFTER_SUCCESS;
+        later = Relocation.LEAST_PAUSE;
         isSentAway();
     }
 
@@ -183,6 +183,7 @@ class RelocationTest extends PeerFixture {
 
         remote.expectMessageClass(ConnectionCommand.Attach.class, SOON);
         height = 0;
+        later = Relocation.LEAST_PAUSE;
         isSentAway();
     }
 
@@ -206,6 +207,16 @@ class RelocationTest extends PeerFixture {
         awaitChannels(0);
 
         isTakenElsewhereWithoutAProbe();
+    }
+
+    @Test
+    void aPeerThatReconnectsDuringTheProbeIsNotProbedAgain() {
+        TestProbe<ConnectionCommand> first = arrivesElsewhere();
+
+        arrivesElsewhere().expectMessageClass(ConnectionCommand.Attach.class, SOON);
+
+        first.expectMessageClass(ConnectionCommand.Close.class, SOON);
+        assertThat(probed).containsExactly(ADDRESS);
     }
 
     @Test
