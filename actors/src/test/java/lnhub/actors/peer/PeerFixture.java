@@ -32,7 +32,6 @@ import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.rpc.FakeWallet;
-import lnhub.ops.lnrpc.Route;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.Hashes;
