@@ -93,6 +93,7 @@ final class BackupFile implements Updates<Backups>, AutoCloseable {
             if (!now.bytes().equals(before)) {
                 disk.write(() -> DataFiles.write(file, now.bytes().unsafeArray(), true));
             }
+            channels.written(now);
             tell(made.lost());
             if (failing) {
                 LOG.info("{} is up to date again", file);

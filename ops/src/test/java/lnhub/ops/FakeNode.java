@@ -25,6 +25,7 @@ import lnhub.actors.api.OpeningApi;
 import lnhub.actors.api.PortraitApi;
 import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.RoutingApi;
+import lnhub.actors.api.SpliceApi;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.api.WalletApi;
 import lnhub.protocol.channel.CurrentCommitments;
@@ -121,6 +122,11 @@ public final class FakeNode implements NodeApi {
         return (from, to) -> answer(from + " to " + to, List.of(
                 new EarningsApi.Flow(ShortChannelId.of(104, 1, 0), true, 1, 1_001_100, 1_100),
                 new EarningsApi.Flow(SCID, false, 1, 1_000_000, 1_100)));
+    }
+
+    @Override
+    public SpliceApi splices() {
+        throw new UnsupportedOperationException("splices are tested with real nodes");
     }
 
     @Override

@@ -49,6 +49,10 @@ public interface ChannelBackupApi {
      */
     CompletionStage<Backup> with(Backup all, Bytes earlier);
 
+    /** This process's {@code channel.backup} is this one now: splices that it has may be signed. */
+    default void written(Backup onDisk) {
+    }
+
     record Backup(List<OutPoint> channels, Bytes bytes) {
     }
 

@@ -8,9 +8,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import lnhub.actors.Paced;
 import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.channel.CurrentCommitments;
+import lnhub.protocol.channel.candidates.FormerFunding;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.channel.enforcement.Resolution;
 import lnhub.protocol.crypto.PublicKey;
@@ -264,9 +266,9 @@ public interface NodeApi extends NodeParts {
             boolean active, boolean announced, boolean initiator, long capacitySat, long localMsat, long remoteMsat,
             long commitFeeSat, CommitmentFormat format, int commitWeight, int feeratePerKw, long sentMsat,
             long receivedMsat, long commitmentNumber, List<Htlc> htlcs, Limits local, Limits remote, long pushedMsat,
-            Duration lifetime, Duration uptime, Aliases aliases) {
+            Duration lifetime, Duration uptime, Aliases aliases, SpliceApi.Shown splices) {
 
-        /** One without aliases. */
+        /** One without aliases or splices. */
         public Channel(OutPoint channelPoint, Optional<ShortChannelId> shortChannelId, PublicKey remoteNodeId,
                 boolean active, boolean announced, boolean initiator, long capacitySat, long localMsat,
                 long remoteMsat, long commitFeeSat, CommitmentFormat format, int commitWeight, int feeratePerKw,
@@ -274,7 +276,14 @@ public interface NodeApi extends NodeParts {
                 Limits remote, long pushedMsat, Duration lifetime, Duration uptime) {
             this(channelPoint, shortChannelId, remoteNodeId, active, announced, initiator, capacitySat, localMsat,
                     remoteMsat, commitFeeSat, format, commitWeight, feeratePerKw, sentMsat, receivedMsat,
-                    commitmentNumber, htlcs, local, remote, pushedMsat, lifetime, uptime, Aliases.NONE);
+                    commitmentNumber, htlcs, local, remote, pushedMsat, lifetime, uptime, Aliases.NONE,
+                    SpliceApi.Shown.NONE);
+        }
+
+        /** Its short channel ids, the one from its opening first: a splice gives it a new one. */
+        public List<ShortChannelId> ids() {
+            return Stream.concat(splices.former().stream().map(FormerFunding::shortChannelId), shortChannelId.stream())
+                    .distinct().toList();
         }
     }
 

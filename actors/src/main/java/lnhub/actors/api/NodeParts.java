@@ -38,5 +38,7 @@ public interface NodeParts {
 
     FundingApi fundings();
 
+    SpliceApi splices();
+
     FiguresApi figures();
 }

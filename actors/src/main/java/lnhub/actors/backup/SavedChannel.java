@@ -5,36 +5,46 @@ import java.util.Optional;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.AwaitingSignature;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.FundingChain;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
 /**
- * What never changes in a channel. With the seed, from which its keys follow by {@link ChannelParams#ref}, that is all
- * that is needed to ask the peer to close, and to take what is ours in the transaction that does.
+ * What only a splice changes in a channel. With the seed, from which its keys follow by {@link ChannelParams#ref},
+ * that is all that is needed to ask the peer to close, and to take what is ours in the transaction that does.
  *
  * @param place of the funding output, once that is deep in the chain
  * @param openedAtHeight block height when the channel was made
  * @param addresses of the peer, the best one first
+ * @param candidates of a splice that is not buried: any of them may take the place of {@code funding}
  */
 public record SavedChannel(ChannelParams params, FundingOutput funding, Optional<ShortChannelId> place,
-        int openedAtHeight, List<PeerCommand.Address> addresses) {
+        int openedAtHeight, List<PeerCommand.Address> addresses, List<FundingOutput> candidates) {
+    public SavedChannel(ChannelParams params, FundingOutput funding, Optional<ShortChannelId> place,
+            int openedAtHeight, List<PeerCommand.Address> addresses) {
+        this(params, funding, place, openedAtHeight, addresses, List.of());
+    }
+
     /** Whether something of ours may be in it. Of channels that others open that is so once their funding is there. */
     public static boolean isWorthIt(Live state) {
         return !(state instanceof AwaitingSignature) && !state.funded().awaitsFunding();
     }
 
     public static SavedChannel of(Live state, List<PeerCommand.Address> addresses) {
-        return new SavedChannel(state.funded().params(), state.funded().funding().output(),
-                state.funded().shortChannelId(), state.funded().openedAtHeight(), addresses);
+        Funding root = new FundingChain(state.funded()).root();
+        return new SavedChannel(state.funded().params(), root.output(), root.shortChannelId(),
+                state.funded().openedAtHeight(), addresses,
+                state.funded().splices().attempts().stream().map(attempt -> attempt.funding().output()).toList());
     }
 
     /** @param earlier the same in an earlier backup: where its peer was then is better than nothing */
     public SavedChannel after(Optional<SavedChannel> earlier) {
         return !addresses.isEmpty() || earlier.isEmpty() ? this
-                : new SavedChannel(params, funding, place, openedAtHeight, earlier.get().addresses);
+                : new SavedChannel(params, funding, place, openedAtHeight, earlier.get().addresses, candidates);
     }
 
     public ChannelRef ref() {
@@ -42,6 +52,6 @@ public record SavedChannel(ChannelParams params, FundingOutput funding, Optional
     }
 
     public Command.Restore restore() {
-        return new Command.Restore(params, funding, place, openedAtHeight);
+        return new Command.Restore(params, funding, place, openedAtHeight, candidates);
     }
 }

@@ -129,7 +129,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         this.chain = chain;
         this.view = view;
         this.channels = channels;
-        this.fundings = new Fundings(channels);
+        this.fundings = new Fundings(channels, this::spliceIsGone);
         this.inquiries = new Inquiries(channels, view::height);
         this.audience = new BlockAudience(channels, inquiries::holdsBlocksBack);
         this.self = context.getSelf();
@@ -225,7 +225,7 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
                 disconnected(disconnected.block());
                 disconnected.done().complete(null);
             }
-            case Placed placed when placed.lookUp().abandoned() == abandoned ->
+            case Placed placed when placed.lookUp().abandoned() == abandoned && isWanted(placed.lookUp()) ->
                     fundings.confirmed(placed.lookUp().ref(), placed.found(), view.tip().height());
             case Absent(LookUp asked) -> fundings.tellIfUnconfirmed(asked.ref(), asked.outputs());
             case LookedUp result when isWanted(result.lookUp()) -> lookedUp(result);
@@ -250,10 +250,15 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
     private void watchFunding(WatchFunding request) {
         ChannelRef ref = request.ref();
         OutPoint funding = request.watch().funding();
-        if (inquiries.asks(ref, funding).knowsClose()) {
+        if (!inquiries.asks(ref, funding).isAbout(funding) || fundings.isGoneSplice(ref)) {
+            // A splice has spent the output that was watched, or a reorganisation has undone the splice.
+            outputs.unwatch(ref);
+            fundings.forget(ref);
+            inquiries.beginAnew(ref, funding);
+        } else if (inquiries.get(ref).knowsClose()) {
             // Its close is undone, and it has forgotten all that it was told of it.
             outputs.unwatch(ref);
-            inquiries.beginAnew(ref);
+            inquiries.beginAnew(ref, funding);
         }
         if (outputs.isWatched(ref, funding)) {
             if (fundings.seeksAgain(ref)) {
@@ -267,9 +272,18 @@ public final class ChainWatcher extends AbstractBehavior<ChainWatcher.Message> {
         CompletionStage<LookedUp> found = unspentAt(lookUp, request.watch(), told).thenCompose(at ->
                 at.orElse(-1) >= told
                 ? CompletableFuture.completedFuture(new LookedUp(lookUp, Optional.empty(), List.of(), at.getAsInt()))
-                : Fundings.spends(chain, request.watch().place().isEmpty() ? missing : spent, request.watch(),
+                : Fundings.spends(chain, isKnown(request.watch()) ? spent : missing, request.watch(),
                         () -> self.tell(new Absent(lookUp))).thenCompose(all -> atTip(lookUp, Optional.empty(), all)));
         tellSelf(lookUp, withMempool(lookUp, found));
+    }
+
+    private static boolean isKnown(Effect.WatchFunding watch) {
+        return watch.place().isPresent() || watch.splice();
+    }
+
+    /** The channel has not caught up before it has asked what has become of the output that the splice spent. */
+    private void spliceIsGone(ChannelRef ref) {
+        inquiries.get(ref).toldSpliceIsGone();
     }
 
     /** A spent output does not show its block, and nobody tells when a close of which we have not heard is gone. */

@@ -58,8 +58,25 @@ final class Fundings {
     /** Whose funding a peer has named, and the chain has not shown to be what was agreed: it may be anybody's coin. */
     private final Set<ChannelRef> promised = ConcurrentHashMap.newKeySet();
 
-    Fundings(BiConsumer<ChannelRef, Command> channels) {
+    /** Who was told that its splice is in no block, and has not asked since. */
+    private final Set<ChannelRef> goneSplices = new HashSet<>();
+    private final Consumer<ChannelRef> spliceIsGone;
+
+    Fundings(BiConsumer<ChannelRef, Command> channels, Consumer<ChannelRef> spliceIsGone) {
         this.channels = channels;
+        this.spliceIsGone = spliceIsGone;
+    }
+
+    boolean isGoneSplice(ChannelRef ref) {
+        return goneSplices.contains(ref);
+    }
+
+    private void tellUnconfirmed(ChannelRef ref, Watch watch) {
+        channels.accept(ref, new Command.FundingUnconfirmed());
+        if (watch.wanted().splice()) {
+            goneSplices.add(ref);
+            spliceIsGone.accept(ref);
+        }
     }
 
     /** Empty too when the transaction has no such output: whoever funds a channel may name any number. */
@@ -124,6 +141,7 @@ final class Fundings {
     }
 
     void forget(ChannelRef ref) {
+        goneSplices.remove(ref);
         sought.remove(ref);
         shallow.remove(ref);
         believed.remove(ref);
@@ -200,7 +218,7 @@ final class Fundings {
     void tellIfUnconfirmed(ChannelRef ref, Set<OutPoint> outputs) {
         Watch watch = watches.get(ref);
         if (watch != null && !watch.told() && !believed.contains(ref) && outputs.contains(watch.wanted().funding())) {
-            channels.accept(ref, new Command.FundingUnconfirmed());
+            tellUnconfirmed(ref, watch);
         }
     }
 
@@ -213,7 +231,7 @@ final class Fundings {
     private Watch unconfirmed(ChannelRef ref, Watch watch) {
         LOG.warn("channel {}: a reorganisation has undone its funding transaction {}; it forwards nothing from there"
                 + " until that is deep in the chain again", ref, watch.wanted().funding());
-        channels.accept(ref, new Command.FundingUnconfirmed());
+        tellUnconfirmed(ref, watch);
         return new Watch(watch.wanted(), Optional.empty(), false);
     }
 
@@ -253,8 +271,8 @@ final class Fundings {
             Effect.WatchFunding watch, Runnable absent) {
         return lookups.find(Set.of(watch.funding()), watch.sinceHeight(), Set.of()).exceptionallyCompose(failure ->
                 isPruned(chain, failure, watch.sinceHeight()).thenApply(pruned -> {
-                    boolean wasDeep = watch.place().isPresent();
-                    if (pruned && wasDeep) {
+                    boolean wasDeep = watch.place().isPresent() || watch.splice();
+                    if (pruned && watch.place().isPresent()) {
                         absent.run();
                     }
                     if (!pruned || wasDeep) {

@@ -35,8 +35,8 @@ final class Inquiries {
         return all.get(ref);
     }
 
-    void beginAnew(ChannelRef ref) {
-        all.put(ref, all.get(ref).anew());
+    void beginAnew(ChannelRef ref, OutPoint funding) {
+        all.put(ref, Inquiry.anew(funding));
     }
 
     void forget(ChannelRef ref) {

@@ -40,8 +40,12 @@ final class Inquiry {
         return knowsClose;
     }
 
-    /** What takes the place of this one when the channel knows of no close any more. */
-    Inquiry anew() {
+    boolean isAbout(OutPoint output) {
+        return funding.equals(output);
+    }
+
+    /** What takes the place of one when the channel knows of no close any more, or has another funding output. */
+    static Inquiry anew(OutPoint funding) {
         Inquiry next = new Inquiry(funding);
         next.wasOnChain = true;
         return next;
@@ -118,6 +122,11 @@ final class Inquiry {
             mustAsk = true;
             compared = false;
         }
+    }
+
+    void toldSpliceIsGone() {
+        wasOnChain = true;
+        mustAsk = true;
     }
 
     /** An open channel has deadlines to keep, whatever becomes of its questions. */

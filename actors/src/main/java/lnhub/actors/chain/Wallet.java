@@ -21,6 +21,11 @@ import lnhub.protocol.units.Bytes32;
 public interface Wallet extends AutoCloseable {
     /** The request of a payment that nobody will ask for again. */
     Bytes32 UNNAMED = Bytes32.ZEROES;
+    /**
+     * The end of the lease of a UTXO that a signed splice spends: the last second of the year 9999. It is ended when no
+     * candidate can use the UTXO. Claims get such a UTXO when the wallet has nothing else for them.
+     */
+    long UNTIL_SPLICED = 253_402_300_799L;
 
     /** A fresh address to be paid at; never one that was handed out before. */
     CompletionStage<String> newAddress();

@@ -23,6 +23,7 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.candidates.FormerFunding;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.crypto.PublicKey;
@@ -50,6 +51,7 @@ final class ChannelEffects {
     private final ActorContext<ChannelCommand> context;
     private final TimerScheduler<ChannelCommand> timers;
     private final OnChainEffects onChain;
+    private final SpliceEffects splices;
     private final PeerLink peer;
     private final List<ActorRef<Effect.Outcome>> waiting = new ArrayList<>();
     private Optional<ActorRef<Effect.Outcome>> asking = Optional.empty();
@@ -60,6 +62,8 @@ final class ChannelEffects {
     private OptionalInt registered = OptionalInt.empty();
     /** The chain's height when the channel was read from the journal. */
     private int recoveredAt;
+    /** From before a splice, that our channel_update is still published under. */
+    private List<ShortChannelId> formerIds = List.of();
 
     ChannelEffects(ChannelRef ref, ChannelServices services, Entities entities,
             ActorContext<ChannelCommand> context, TimerScheduler<ChannelCommand> timers, PeerLink peer) {
@@ -71,6 +75,7 @@ final class ChannelEffects {
         this.timers = timers;
         ActorRef<ChannelCommand> self = context.getSelf();
         this.onChain = new OnChainEffects(ref, services, command -> self.tell(new ChannelCommand.Tell(command)));
+        this.splices = new SpliceEffects(ref, services, command -> self.tell(new ChannelCommand.Tell(command)));
     }
 
     /** See {@link lnhub.protocol.channel.Context}. */
@@ -146,11 +151,28 @@ final class ChannelEffects {
         if (before instanceof Live && !(after instanceof Live)) {
             services.chain().watcher().tell(new ChainWatcher.Forget(ref));
             ((Live) before).funded().routingId().ifPresent(this::endGossip);
-        } else if (before instanceof Live was && after instanceof Live is && was.funded().params().zeroConf()) {
-            // Its alias gives way to its short channel id.
-            was.funded().routingId().filter(id -> !is.funded().routingId().equals(Optional.of(id)))
-                    .ifPresent(this::endGossip);
+            formerIds.forEach(this::endGossip);
+        } else if (before instanceof Live was && after instanceof Live is) {
+            // An alias gives way to the short channel id, or a reorganisation has moved a splice.
+            was.funded().routingId().filter(id -> !is.funded().routingId().equals(Optional.of(id))
+                    && !formerIds.contains(id)).ifPresent(this::endGossip);
         }
+        splices.stateChanged(before, after);
+    }
+
+    /** Now and then: a short channel id from before a splice is spoken for only while it forwards. */
+    void endRetiredIds() {
+        if (!formerIds.isEmpty()) {
+            services.node().channels().get(ref).ifPresent(this::keepForwardingIds);
+        }
+    }
+
+    private void keepForwardingIds(NodeChannel channel) {
+        int height = services.chain().view().height();
+        List<ShortChannelId> forwarding = channel.former().stream().map(FormerFunding::shortChannelId)
+                .filter(id -> !id.equals(channel.shortChannelId()) && !channel.hasRetired(id, height)).toList();
+        formerIds.stream().filter(id -> !forwarding.contains(id)).forEach(this::endGossip);
+        formerIds = forwarding;
     }
 
     private void endGossip(ShortChannelId id) {
@@ -161,7 +183,8 @@ final class ChannelEffects {
         services.node().channels().seen(ref).ifPresent(seen -> {
             if (asleep && seen.state() instanceof Live live) {
                 services.node().localEntities().fallenAsleep().put(ref,
-                        new WakeTable.Sleeper(ref.toHex(), seen.revision(), live.funded().funding().outPoint()));
+                        new WakeTable.Sleeper(ref.toHex(), seen.revision(), live.funded().funding().outPoint(),
+                                live.funded().funding().spliced().isPresent()));
             }
         });
         services.chain().watcher().tell(asleep ? new ChainWatcher.Sleeps(ref) : new ChainWatcher.Blocks(ref));
@@ -175,10 +198,17 @@ final class ChannelEffects {
     /** Our channel_update follows from it. A channel that ended is first unusable, then gone. */
     void tellGossip(NodeChannel channel) {
         ChannelParams params = channel.params();
+        boolean disabled = services.node().channels().disabled().contains(ref);
         services.node().gossip().tell(new GossipCommand.LocalChannelUpdate(ref, channel.shortChannelId(),
                 channel.remoteAlias(), channel.peer(), channel.funding().capacitySat(), params.announced(),
-                channel.usable(), channel.policy(), peer.connection(),
-                services.node().channels().disabled().contains(ref)));
+                channel.usable(), channel.policy(), peer.connection(), disabled,
+                channel.former().stream().map(FormerFunding::shortChannelId).reduce((_, last) -> last)));
+        keepForwardingIds(channel);
+        // For payers whose graph has only the former id. The peer knows the new one.
+        formerIds.stream().filter(_ -> params.announced()).forEach(id -> services.node().gossip().tell(
+                new GossipCommand.LocalChannelUpdate(ref, id, Optional.empty(), channel.peer(),
+                        channel.funding().capacitySat(), true, channel.usable(), channel.policy(), Optional.empty(),
+                        disabled, Optional.empty())));
     }
 
     private void register(Live live, Bytes32 channelId) {
@@ -263,6 +293,8 @@ final class ChannelEffects {
             case Effect.StoreRevoked store -> onChain.run(store);
             case Effect.FindRevokedHtlcs find -> onChain.run(find);
             case Effect.ForgetRevoked forget -> onChain.run(forget);
+            case Effect.PrepareSplice prepare -> splices.run(prepare);
+            case Effect.PruneRevoked prune -> splices.run(prune);
             case Effect.Alert alert -> onChain.run(alert);
             case Effect.TellExpiring expiring -> tell(expiring.outgoing(),
                     new Command.UpstreamExpiring(origin(expiring.htlcId()), expiring.height()));

@@ -190,6 +190,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     private Effect<Event.Recorded, ChannelState> look(ChannelState state) {
         effects.registerAgain(state);
+        effects.endRetiredIds();
         unheard.askAgain();
         pulse.looked(isIdle(state));
         return decide(state, unheard.takeDueError(link).orElseGet(Command.PayDebts::new));
@@ -255,7 +256,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         peer.connected(connected.connection());
         // Only a process that knows of the commit offers these, and this one may not have heard yet.
         Features negotiated = connected.features().others();
-        if (negotiated.supports(Features.SIMPLE_CLOSE) || negotiated.supports(Features.ZERO_FEE_COMMITMENTS)) {
+        if (negotiated.supports(Features.SIMPLE_CLOSE) || negotiated.supports(Features.ZERO_FEE_COMMITMENTS)
+                || negotiated.supports(Features.QUIESCE) || negotiated.supports(Features.SPLICE)) {
             AkkaKryoSerializer.registry(context.getSystem()).clusterVersion().committed(2);
         }
         return decide(state, new Command.Connected(connected.features()));

@@ -14,6 +14,7 @@ import lnhub.protocol.channel.NegotiatingClose;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.Unfunded;
+import lnhub.protocol.channel.candidates.SpliceAttempt;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
@@ -46,7 +47,8 @@ public final class ChannelLifeLog {
             case AwaitingReady opening -> "is pending: " + opening.funded().funding().capacitySat() + " sat, opened by "
                     + side(opening.funded().params().funder());
             case Normal open -> open.funded().localShutdownFirst().map(local ->
-                    "is closing cooperatively, as " + (local ? "we" : "the peer") + " asked").orElse("is open");
+                    "is closing cooperatively, as " + (local ? "we" : "the peer") + " asked")
+                    .orElseGet(() -> open(open));
             case NegotiatingClose _ -> "negotiates its closing fee";
             case Closing agreed -> "has its closing transaction "
                     + ChainTransaction.parse(agreed.transaction()).txid().reversed();
@@ -54,6 +56,13 @@ public final class ChannelLifeLog {
             case DataLost lost -> "has lost data, and waits for the peer to force close: " + lost.reason();
             case Closed closed -> "is closed: " + closed.how();
         });
+    }
+
+    private static String open(Normal state) {
+        return state.funded().splices().unlocked().flatMap(splice -> splice.attempts().reversed().stream()
+                        .filter(SpliceAttempt::isSigned).findFirst())
+                .map(last -> "is being spliced by " + side(last.initiator()) + " to " + last.funding().capacitySat()
+                        + " sat in " + last.txid().reversed()).orElse("is open");
     }
 
     private static String onChain(OnChain state) {

@@ -45,6 +45,11 @@ public final class ChannelLogs {
             }
 
             @Override
+            public void pruned(ChannelRef channel, long belowNumber) {
+                channels.accept(channel, new Command.RevokedPruned(belowNumber));
+            }
+
+            @Override
             public void forgotten(ChannelRef channel) {
                 channels.accept(channel, new Command.RevokedForgotten());
             }

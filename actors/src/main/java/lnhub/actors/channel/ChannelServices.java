@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import lnhub.actors.backup.SavedSplices;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.ChainWatcher;
 import lnhub.actors.chain.Publisher;
@@ -87,6 +88,6 @@ public record ChannelServices(Identity identity, Settings settings, ChainAccess 
      *     peer
      */
     public record Tables(ActorRef<ForwardLog.Store> forwards, ActorRef<RevokedLog.Message> revoked,
-            Predicate<ChannelRef> lost) {
+            Predicate<ChannelRef> lost, SavedSplices savedSplices) {
     }
 }

@@ -6,10 +6,12 @@ import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import java.util.stream.Stream;
 import lnhub.actors.chain.ChainWatcher;
 import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.candidates.FormerFunding;
 import lnhub.protocol.units.ChannelRef;
 
 /**
@@ -45,8 +47,9 @@ final class Departure extends BehaviorSignalInterceptor<ChannelCommand> {
     private void leaveGossip() {
         services.node().channels().seen(ref).ifPresent(seen -> {
             if (seen.state() instanceof Live live) {
-                live.funded().routingId().ifPresent(id ->
-                        services.node().gossip().tell(new GossipCommand.LocalChannelLeft(id)));
+                Stream.concat(live.funded().routingId().stream(),
+                                live.funded().splices().former().stream().map(FormerFunding::shortChannelId))
+                        .forEach(id -> services.node().gossip().tell(new GossipCommand.LocalChannelLeft(id)));
             }
         });
     }

@@ -11,6 +11,7 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.RevokeAndAck;
+import lnhub.protocol.wire.SpliceMessage;
 import lnhub.protocol.wire.UpdateMessage;
 
 /**
@@ -143,7 +144,8 @@ final class PeerLink {
     /** Of these none may be missing: a revocation that is recorded before a signature makes that wrong for good. */
     private static boolean changesCommitments(Message message) {
         return message instanceof UpdateMessage || message instanceof CommitmentSigned
-                || message instanceof RevokeAndAck;
+                || message instanceof RevokeAndAck
+                || message instanceof SpliceMessage;
     }
 
     /** It was replaced, or this channel was never told of it, which may be lost: over a new one all is said again. */

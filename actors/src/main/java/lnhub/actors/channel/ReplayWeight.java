@@ -23,6 +23,8 @@ final class ReplayWeight {
                 case Event.CommitmentSent sent -> of(sent.updates());
                 case Event.CommitmentReceived received ->
                     of(received.updates()) + (long) Signature.SIZE * received.htlcSignatures().size();
+                case Event.SpliceCommitmentsReceived batch -> (long) Signature.SIZE
+                        * batch.signatures().stream().mapToInt(each -> each.htlcSignatures().size()).sum();
                 case Event.ClaimPublished published -> published.claim().transaction().length();
                 case Event.SettlementRecorded recorded -> of(recorded.settlement());
                 default -> 0;

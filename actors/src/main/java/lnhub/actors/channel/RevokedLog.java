@@ -8,7 +8,9 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import lnhub.persistence.tables.RevokedHtlcs;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.units.ChannelRef;
@@ -51,6 +53,13 @@ public final class RevokedLog extends AbstractBehavior<RevokedLog.Message> {
     public record Forget(ChannelRef channel) implements Message {
     }
 
+    /** A splice is buried. To be repeated until {@link Answers#pruned}. */
+    public record Prune(ChannelRef channel, long belowNumber) implements Message {
+    }
+
+    private record PruneSlice(Prune asked, long fromIndex) implements Message {
+    }
+
     private record Sweep() implements Message {
     }
 
@@ -64,6 +73,8 @@ public final class RevokedLog extends AbstractBehavior<RevokedLog.Message> {
 
         /** The deletion will happen, whatever stops or fails. */
         void forgotten(ChannelRef channel);
+
+        void pruned(ChannelRef channel, long belowNumber);
     }
 
     private final RevokedHtlcs revoked;
@@ -72,6 +83,8 @@ public final class RevokedLog extends AbstractBehavior<RevokedLog.Message> {
     private final TimerScheduler<Message> timers;
     /** Whether a sweep is in the mailbox or waits for its timer: there is never more than one. */
     private boolean sweeping;
+    /** What is being deleted slice by slice: a channel asks again meanwhile. */
+    private final Set<Prune> pruning = new HashSet<>();
 
     /** @param retry how long after a failure a deletion is tried again */
     public static Behavior<Message> create(RevokedHtlcs revoked, Answers answers, Duration retry) {
@@ -102,6 +115,9 @@ public final class RevokedLog extends AbstractBehavior<RevokedLog.Message> {
                 case Load load -> answers.loaded(load.channel(), load.commitmentNumber(),
                         revoked.load(load.channel().value(), load.commitmentNumber()));
                 case Forget forget -> forget(forget.channel());
+                case Prune prune when pruning.add(prune) -> prune(new PruneSlice(prune, 0));
+                case Prune _ -> { }
+                case PruneSlice slice -> prune(slice);
                 case Sweep sweep -> sweep(sweep);
             }
         } catch (SQLException | RuntimeException failed) {
@@ -119,6 +135,15 @@ public final class RevokedLog extends AbstractBehavior<RevokedLog.Message> {
         revoked.forget(channel.value());
         answers.forgotten(channel);
         startSweeping();
+    }
+
+    private void prune(PruneSlice slice) throws SQLException {
+        Prune asked = slice.asked();
+        revoked.prune(asked.channel().value(), asked.belowNumber(), slice.fromIndex(), SLICE).ifPresentOrElse(
+                next -> getContext().getSelf().tell(new PruneSlice(asked, next)), () -> {
+                    pruning.remove(asked);
+                    answers.pruned(asked.channel(), asked.belowNumber());
+                });
     }
 
     /** At the start, too: the process before may have stopped in the middle. */
@@ -146,6 +171,12 @@ public final class RevokedLog extends AbstractBehavior<RevokedLog.Message> {
                     + "the channel will ask again", load.commitmentNumber(), load.channel(), failure);
             case Forget forget -> LOG.warn("that channel {} is to be forgotten could not be stored; "
                     + "the channel will ask again", forget.channel(), failure);
+            case PruneSlice slice -> failed(slice.asked(), failure);
+            case Prune prune -> {
+                pruning.remove(prune);
+                LOG.warn("revoked HTLCs from before a splice of channel {} could not be deleted; "
+                        + "the channel will ask again", prune.channel(), failure);
+            }
             case Sweep sweep -> {
                 LOG.warn("revoked HTLCs of closed channels could not be deleted; that is tried again later", failure);
                 timers.startSingleTimer(sweep, retry);

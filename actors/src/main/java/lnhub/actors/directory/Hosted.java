@@ -31,6 +31,7 @@ record Hosted(NodeChannels channels, Connections connections, ProcessorUse proce
     }
 
     private static boolean isFundedBy(NodeChannels.Seen seen, OutPoint funding) {
-        return seen.state() instanceof Live live && live.funded().funding().outPoint().equals(funding);
+        return seen.state() instanceof Live live
+                && (live.funded().funding().outPoint().equals(funding) || live.funded().splices().has(funding));
     }
 }

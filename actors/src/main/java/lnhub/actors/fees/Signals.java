@@ -14,6 +14,7 @@ import lnhub.actors.gossip.GraphView;
 import lnhub.persistence.tables.ForwardingHistory;
 import lnhub.protocol.channel.Balances;
 import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.limits.Reserves;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
@@ -60,7 +61,7 @@ final class Signals {
         long offeredMsat = balances.htlcs().stream().filter(htlc -> !htlc.incoming())
                 .mapToLong(Balances.InFlight::amountMsat).sum();
         return Math.max(0,
-                balances.localMsat() + offeredMsat - state.funded().params().remote().channelReserveSat() * 1000);
+                balances.localMsat() + offeredMsat - Reserves.localSat(state.funded().commitments()) * 1000);
     }
 
     static Map<ChannelRef, Traffic> traffic(List<ForwardingHistory.Flow> flows) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import lnhub.protocol.channel.candidates.FormerFunding;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
@@ -42,6 +43,12 @@ final class ChannelIndex {
             hidden.add(channel.shortChannelId());
         }
         byId.put(channel.shortChannelId(), channel.ref());
+        for (FormerFunding old : channel.former()) {
+            byId.put(old.shortChannelId(), channel.ref());
+            if (channel.params().aliasOnly()) {
+                hidden.add(old.shortChannelId());
+            }
+        }
         byId.put(channel.params().alias(), channel.ref());
         ids.put(channel.params().alias(), channel.shortChannelId());
         byPeer.compute(channel.peer(), (peer, refs) -> {
@@ -53,6 +60,7 @@ final class ChannelIndex {
 
     private void unlist(NodeChannel channel) {
         byId.remove(channel.shortChannelId(), channel.ref());
+        channel.former().forEach(old -> byId.remove(old.shortChannelId(), channel.ref()));
         byId.remove(channel.params().alias(), channel.ref());
         byPeer.computeIfPresent(channel.peer(), (peer, refs) -> {
             refs.remove(channel.ref());

@@ -73,6 +73,9 @@ public final class HubRelay implements Relay {
         if (named.isEmpty()) {
             return new Choice.Decline(unknown(payload.shortChannelId()));
         }
+        if (named.get().hasRetired(payload.shortChannelId(), blockHeight)) {
+            return new Choice.Decline(new FailureMessage.UnknownNextPeer());
+        }
         // The named one first: its failure is the one the sender is told (BOLT 4, "Non-strict Forwarding").
         List<NodeChannel> able = new ArrayList<>(channels.with(named.get().peer()));
         able.sort(Comparator.comparing(channel -> !channel.ref().equals(named.get().ref())));

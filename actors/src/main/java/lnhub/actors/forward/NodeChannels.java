@@ -229,7 +229,8 @@ public final class NodeChannels {
         return new NodeChannel(ref, normal.funded().params(), normal.funded().funding().output(),
                 normal.funded().routingId().orElseThrow(),
                 normal.funded().remoteAlias(), connected && capacity.open(), capacity.sendableMsat(),
-                capacity.freeSlots(), policy(ref)).with(policy(ref));
+                capacity.freeSlots(), policy(ref),
+                normal.funded().splices().former()).with(policy(ref));
     }
 
     /** After what is known of this channel was written. */

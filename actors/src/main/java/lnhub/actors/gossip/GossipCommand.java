@@ -5,9 +5,9 @@ import java.util.Optional;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
-import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.GossipMessage;
 import lnhub.routing.forward.RelayPolicy;
@@ -53,11 +53,20 @@ public sealed interface GossipCommand permits GossipCommand.PeerConnected,
      * @param connection to the peer, while connected
      * @param policy what we ask for forwarding through it
      * @param disabled by the operator
+     * @param former its short channel id before the last splice
      */
     record LocalChannelUpdate(ChannelRef ref, ShortChannelId shortChannelId, Optional<ShortChannelId> alias,
             PublicKey peer, long capacitySat, boolean announced, boolean usable, RelayPolicy policy,
-            Optional<ActorRef<ConnectionCommand>> connection, boolean disabled)
+            Optional<ActorRef<ConnectionCommand>> connection, boolean disabled, Optional<ShortChannelId> former)
             implements GossipCommand {
+
+        /** Of a channel that was never spliced. */
+        public LocalChannelUpdate(ChannelRef ref, ShortChannelId shortChannelId, Optional<ShortChannelId> alias,
+                PublicKey peer, long capacitySat, boolean announced, boolean usable, RelayPolicy policy,
+                Optional<ActorRef<ConnectionCommand>> connection, boolean disabled) {
+            this(ref, shortChannelId, alias, peer, capacitySat, announced, usable, policy, connection, disabled,
+                    Optional.empty());
+        }
         /** Of a channel that the operator has not disabled. */
         public LocalChannelUpdate(ChannelRef ref, ShortChannelId shortChannelId, Optional<ShortChannelId> alias,
                 PublicKey peer, long capacitySat, boolean announced, boolean usable, RelayPolicy policy,

@@ -62,11 +62,14 @@ final class OwnChannels {
         }
     }
 
-    /** When a zero-conf channel confirms, its alias is forgotten, and the peer need not repeat its policy. */
+    /** The peer need not repeat its policy when a zero-conf confirmation or a splice changes the id. */
     private void movePeerUpdate(LocalChannelUpdate now) {
         ShortChannelId id = now.shortChannelId();
         if (unannounced.theirs(id).isEmpty()) {
-            unannounced.theirs(ChannelParams.aliasOf(now.ref())).map(update -> LocalGossip.heardAs(update, id))
+            now.former().filter(_ -> !channels.containsKey(id) && graph.get().channel(id).isEmpty())
+                    .map(channels::get).flatMap(OwnChannel::peerUpdate)
+                    .or(() -> unannounced.theirs(ChannelParams.aliasOf(now.ref())))
+                    .map(update -> LocalGossip.heardAs(update, id))
                     .ifPresent(update -> said.accept(
                             new SharedGossip.Unannounced(id, now.peer(), Optional.empty(), Optional.of(update))));
         }

@@ -7,8 +7,10 @@ import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Offer;
+import lnhub.protocol.channel.candidates.SpliceRequest;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.interactivetx.Contribution;
 import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.CommitmentFormat;
@@ -18,9 +20,10 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.OpenChannel;
 
 /**
- * 600 to 699, 812 to 814, 847 to 862: what channels, peers and connections tell each other between the processes of a
- * node. A process of the release before reads them, so they have versions as stored records have. What an actor
- * tells itself never leaves its process and has no number; a command of the pure channel has one whoever gives it.
+ * 600 to 699, 812 to 814, 847 to 862, 1060 to 1069: what channels, peers and connections tell each other between the
+ * processes of a node. A process of the release before reads them, so they have versions as stored records have. What
+ * an actor tells itself never leaves its process and has no number; a command of the pure channel has one whoever gives
+ * it.
  */
 public final class MessageRegistrations {
     private MessageRegistrations() {
@@ -128,7 +131,7 @@ public final class MessageRegistrations {
         table.with(MessageRegistrations::channelMessages).with(MessageRegistrations::fromPeerAndOperator)
                 .with(MessageRegistrations::fromChain).with(MessageRegistrations::fromOtherChannels)
                 .with(MessageRegistrations::outcomes).with(MessageRegistrations::peerMessages)
-                .with(MessageRegistrations::connectionMessages);
+                .with(MessageRegistrations::connectionMessages).with(MessageRegistrations::splicing);
         table.register(690, ChannelCommand.Tick.class, 1);
     }
 
@@ -218,6 +221,16 @@ public final class MessageRegistrations {
         table.register(647, Command.ForwardsStored.class, 1);
         table.register(648, Command.Sign.class, 1);
         table.register(649, Command.PayDebts.class, 1);
+    }
+
+    private static void splicing(KryoRegistry.Builder table) {
+        table.register(1060, Command.Splice.class, 1).since(2, Command.Splice.class);
+        table.register(1061, SpliceRequest.class, 1).since(2, SpliceRequest.class);
+        table.register(1062, Contribution.class, 1).since(2, Contribution.class);
+        table.register(1063, Contribution.WalletInput.class, 1).since(2, Contribution.WalletInput.class);
+        table.register(1064, Command.SplicePrepared.class, 1).since(2, Command.SplicePrepared.class);
+        table.register(1065, Command.SpliceUnprepared.class, 1).since(2, Command.SpliceUnprepared.class);
+        table.register(1066, Command.RevokedPruned.class, 1).since(2, Command.RevokedPruned.class);
     }
 
     private static void outcomes(KryoRegistry.Builder table) {

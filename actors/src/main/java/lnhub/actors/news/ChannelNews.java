@@ -13,6 +13,10 @@ public sealed interface ChannelNews {
     record Opened(ShownChannel channel) implements ChannelNews {
     }
 
+    /** A splice has a new candidate, which the backup of every process must get. */
+    record Splicing(OutPoint candidate) implements ChannelNews {
+    }
+
     /** Payments can go through it from now on, or cannot any more. */
     record Active(OutPoint funding, boolean active) implements ChannelNews {
     }

@@ -7,6 +7,7 @@ import lnhub.actors.forward.ChannelStateChanges;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.protocol.channel.AwaitingReady;
 import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.units.ChannelRef;
@@ -60,12 +61,26 @@ public final class ChannelReports {
                 before instanceof OnChain earlier ? earlier.spentBy() : Optional.empty())) {
             shown(change).ifPresent(channel -> feed.accept(new ChannelNews.Closed(channel)));
         }
+        if (before instanceof Normal was && after instanceof Normal is) {
+            spliced(was.funded(), is.funded(), change);
+        }
         if (isOpen(before) != isOpen(after)) {
             Normal open = (Normal) (isOpen(before) ? before : after);
             boolean connected = channels.seen(change.ref()).map(NodeChannels.Seen::connected).orElse(false);
             if (isOpen(before) || connected) {
                 feed.accept(new ChannelNews.Active(open.funded().funding().outPoint(), isOpen(after)));
             }
+        }
+    }
+
+    /** To tools that know lnd's events, a locked splice is a channel that opens while the former one turns inactive. */
+    private void spliced(Funded before, Funded after, ChannelStateChanges.Change change) {
+        after.splices().incomplete().map(attempt -> attempt.funding().outPoint())
+                .filter(candidate -> !before.splices().has(candidate))
+                .ifPresent(candidate -> feed.accept(new ChannelNews.Splicing(candidate)));
+        if (!before.funding().outPoint().equals(after.funding().outPoint())) {
+            feed.accept(new ChannelNews.Active(before.funding().outPoint(), false));
+            shown(change).ifPresent(channel -> feed.accept(new ChannelNews.Opened(channel)));
         }
     }
 

@@ -9,8 +9,8 @@ import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.channel.HeldForward;
 
 /**
- * 780 to 799, 810, 811, 861, 957: what processes tell each other of what has happened. Needs the tables of what they
- * tell of, too.
+ * 780 to 799, 810, 811, 861, 957, 1070: what processes tell each other of what has happened. Needs the tables of what
+ * they tell of, too.
  */
 public final class NewsRegistrations {
     private record RefusedV1(int failureCode) {
@@ -32,6 +32,7 @@ public final class NewsRegistrations {
         table.register(786, ChannelNews.Active.class, 1);
         table.register(787, ChannelNews.Closed.class, 1);
         table.register(788, ChannelNews.Resolved.class, 1);
+        table.register(1070, ChannelNews.Splicing.class, 1).since(2, ChannelNews.Splicing.class);
         table.register(789, ListedInvoice.class, 1);
         table.register(790, HtlcEvent.class, 1);
         table.register(791, HtlcEvent.Htlc.class, 1);

@@ -30,6 +30,7 @@ import lnhub.actors.acceptor.Acceptors;
 import lnhub.actors.acceptor.Verdict;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.backup.ChannelSeal;
+import lnhub.actors.backup.SavedSplices;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.ChainWatcher;
@@ -41,6 +42,7 @@ import lnhub.actors.channel.ChannelLogs;
 import lnhub.actors.channel.ChannelServices;
 import lnhub.actors.channel.LocalChannelEntities;
 import lnhub.actors.channel.OnionKey;
+import lnhub.actors.channel.SpliceLeases;
 import lnhub.actors.cluster.KnownHomes;
 import lnhub.actors.cluster.Moves;
 import lnhub.actors.cluster.OldestMember;
@@ -168,6 +170,7 @@ public final class NodeActors {
     private final Outside outside;
     private final Tables tables;
     private final ClosingListeners closingListeners = new ClosingListeners();
+    private final SavedSplices savedSplices = new SavedSplices();
     private final GraphView graph = new GraphView();
     private final NodeChannels directory;
     private final LocalChannelEntities localEntities = new LocalChannelEntities();
@@ -272,6 +275,7 @@ public final class NodeActors {
         // It wakes channels, which must be known to sharding by then.
         startDirectoryLog(missing);
         InterruptedOpenings.release(system, tables, members, outside.wallet(), OPEN_WITHIN);
+        SpliceLeases.releaseUnused(system, entities::channel, outside.wallet(), outside.view());
         shareWallet(share);
     }
 
@@ -400,7 +404,8 @@ public final class NodeActors {
                         new HubPayees(invoices, offerInvoices, payments, outside.view(), directory), directory,
                         localEntities, gossip, feeds.held()::tell),
                 new ChannelServices.Tables(ChannelLogs.forwards(system, outside.database(), this::tell),
-                        ChannelLogs.revoked(system, outside.database(), localEntities::tell), outside.lost()));
+                        ChannelLogs.revoked(system, outside.database(), localEntities::tell), outside.lost(),
+                        savedSplices));
     }
 
     private void startChannels(ChannelServices services) {
@@ -443,7 +448,7 @@ public final class NodeActors {
     public NodeApi api(NodeFacts facts, Supplier<Bytes> keptBackup, Supplier<CompletionStage<Void>> stop) {
         return new HubApi(new ApiServices(system, facts, tables,
                 new ApiServices.Channels(directory, members, closingListeners, entities::channel, entities::peer,
-                        this::signer, awakening::isOver, acceptors),
+                        this::signer, awakening::isOver, acceptors, savedSplices),
                 new ApiServices.ChainAccess(outside.chain(), outside.view(), outside.wallet()),
                 new ApiServices.Network(graph::graph, graph::isSynced, graph.fundings(), graph::peerUpdate,
                         shortChannelId -> graph.ownUpdate(shortChannelId, nodeId), portrait),

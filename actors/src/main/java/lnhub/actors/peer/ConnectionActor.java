@@ -35,6 +35,7 @@ import lnhub.protocol.wire.OnionMessage;
 import lnhub.protocol.wire.OpenChannel;
 import lnhub.protocol.wire.Ping;
 import lnhub.protocol.wire.Pong;
+import lnhub.protocol.wire.SpliceMessage;
 import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.UnknownMessage;
 import lnhub.protocol.wire.Warning;
@@ -74,6 +75,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private final TimerScheduler<ConnectionCommand> timers;
     private final Map<Bytes32, ChannelRef> routes = new HashMap<>();
     private final MessageSequences sequences = new MessageSequences();
+    private final OutgoingBatches batches = new OutgoingBatches();
     private final FlowControl flow;
     private final List<Early> early = new ArrayList<>();
     /** Where in the byte stream the last message ended. */
@@ -219,6 +221,11 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             case ClosingComplete _ when !services.features().supports(Features.SIMPLE_CLOSE) ->
                     refuse("closing_complete without option_simple_close");
             case ClosingSig _ when !services.features().supports(Features.SIMPLE_CLOSE) -> { }
+            case SpliceMessage splice when !services.features().supports(Features.SPLICE) -> {
+                if (splice.type() % 2 == 0) {
+                    refuse("a message of type " + splice.type() + " without option_splice");
+                }
+            }
             case ChannelMessage channel -> forChannels(channel, kilobytes);
             case OnionMessage relayed -> { }
             case UnknownMessage unknown -> services.connections().heard(peer, unknown);
@@ -377,7 +384,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         if (flow.isBacklogTooLarge(peer.unflushedBytes())) {
             peer.close("the peer does not read what its channels say");
         } else {
-            peer.send(from.message());
+            batches.send(from.ref(), from.message(), peer);
         }
     }
 

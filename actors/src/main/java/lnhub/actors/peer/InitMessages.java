@@ -17,7 +17,8 @@ public final class InitMessages {
             Features.BASIC_MPP, Features.LARGE_CHANNELS, Features.ANCHORS, Features.SHUTDOWN_ANYSEGWIT,
             Features.CHANNEL_TYPE, Features.PAYMENT_METADATA, Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA,
             Features.ONION_MESSAGES, Features.SCID_ALIAS, Features.ZEROCONF, Features.ZERO_FEE_COMMITMENTS,
-            Features.SIMPLE_CLOSE);
+            Features.SIMPLE_CLOSE,
+            Features.QUIESCE, Features.SPLICE);
 
     /** What this node always offers: compulsory where a peer without it could not have a channel with us. */
     public static final Features OURS = Features.of(Features.DATA_LOSS_PROTECT, Features.UPFRONT_SHUTDOWN_SCRIPT + 1,
@@ -28,7 +29,8 @@ public final class InitMessages {
             Features.SCID_ALIAS + 1, Features.ZEROCONF + 1);
 
     /** Features whose messages or stored forms a process of the release before could not read. */
-    private static final Features SINCE_VERSION_2 = Features.of(Features.SIMPLE_CLOSE + 1);
+    private static final Features SINCE_VERSION_2 =
+            Features.of(Features.SIMPLE_CLOSE + 1, Features.QUIESCE + 1, Features.SPLICE + 1);
 
     /** Four times as far as any feature of a real node lies. */
     private static final int KEPT_BYTES = 1_024;
@@ -68,7 +70,8 @@ public final class InitMessages {
                 both(theirs, ours, Features.UPFRONT_SHUTDOWN_SCRIPT), both(theirs, ours, Features.LARGE_CHANNELS),
                 both(theirs, ours, Features.ANCHORS),
                 Features.of(IntStream.of(Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA, Features.SCID_ALIAS,
-                        Features.ZEROCONF, Features.ZERO_FEE_COMMITMENTS, Features.SIMPLE_CLOSE)
+                        Features.ZEROCONF, Features.ZERO_FEE_COMMITMENTS, Features.SIMPLE_CLOSE,
+                                Features.QUIESCE, Features.SPLICE)
                         .filter(feature -> both(theirs, ours, feature)).toArray()));
     }
 

@@ -1,6 +1,7 @@
 package lnhub.actors.peer;
 
 import java.net.InetSocketAddress;
+import java.util.List;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.wire.Message;
 
@@ -30,6 +31,11 @@ public interface PeerConnection {
      * @throws IllegalArgumentException when the message cannot be encoded
      */
     void send(Message message);
+
+    /** As {@link #send}, and no message of another thread comes between them. */
+    default void sendTogether(List<Message> messages) {
+        messages.forEach(this::send);
+    }
 
     /** Asks for no more messages: at most the one that is being delivered still comes. The peer then gets stuck. */
     void pauseReading();

@@ -152,6 +152,11 @@ final class BackupCalls implements ChannelBackupApi {
     }
 
     @Override
+    public void written(Backup onDisk) {
+        services.channels().savedSplices().written(open(onDisk.bytes()));
+    }
+
+    @Override
     public CompletionStage<Backup> with(Backup all, Bytes earlier) {
         List<SavedChannel> known = open(all.bytes());
         return services.tables().ask(() -> of(with(known, earlier)));

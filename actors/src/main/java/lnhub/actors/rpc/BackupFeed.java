@@ -86,17 +86,23 @@ final class BackupFeed {
 
     /** Peers come and go all the time. But a channel may wake up with a record of which nobody was told. */
     private void heard(ChannelNews told) {
-        if (!(told instanceof ChannelNews.Active(OutPoint funding, boolean active) && saved.contains(funding))) {
+        if (told instanceof ChannelNews.Splicing) {
+            changed(Duration.ZERO); // a quiescent channel waits for it
+        } else if (!(told instanceof ChannelNews.Active(OutPoint funding, boolean active) && saved.contains(funding))) {
             changed();
         }
     }
 
     /** Those that are being made may fail: then the next try is not so soon. */
-    synchronized void changed() {
+    void changed() {
+        changed(GATHER);
+    }
+
+    private synchronized void changed(Duration gather) {
         if (making) {
             again = true;
         } else {
-            makeAfter(GATHER);
+            makeAfter(gather);
         }
     }
 

@@ -10,6 +10,7 @@ import lnhub.actors.api.NodeApi.Aliases;
 import lnhub.actors.api.NodeApi.Channel;
 import lnhub.actors.api.NodeApi.Htlc;
 import lnhub.actors.api.NodeApi.Limits;
+import lnhub.actors.api.SpliceApi;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.AwakeChannels;
@@ -17,8 +18,11 @@ import lnhub.protocol.channel.Balances;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.candidates.SpliceAttempt;
 import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.commitment.SideParams;
+import lnhub.protocol.channel.limits.Reserves;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
@@ -61,8 +65,20 @@ final class ChannelQueries {
                 balances.remoteMsat(), balances.commitFeeSat(), params.format(), balances.commitWeight(),
                 balances.feeratePerKw(), balances.sentMsat(), balances.receivedMsat(), balances.commitmentNumber(),
                 balances.htlcs().stream().map(htlc -> htlc(htlc, places)).toList(),
-                limits(params.local(), params.remote()), limits(params.remote(), params.local()),
-                balances.pushedMsat(), seen.seenFor(), seen.connectedFor(), aliases(state.funded()));
+                limits(params.local(), params.remote(), Reserves.localSat(state.funded().commitments())),
+                limits(params.remote(), params.local(), Reserves.enforcedSat(state.funded().commitments())),
+                balances.pushedMsat(), seen.seenFor(), seen.connectedFor(), aliases(state.funded()),
+                new SpliceApi.Shown(candidates(state.funded()), state.funded().splices().former()));
+    }
+
+    private static List<SpliceApi.Candidate> candidates(Funded funded) {
+        Funding.Spliced now = funded.funding().splicedSat();
+        return funded.splices().unlocked().stream().flatMap(splice -> splice.attempts().stream()
+                .filter(SpliceAttempt::isSigned).map(attempt -> new SpliceApi.Candidate(attempt.funding().outPoint(),
+                        attempt.funding().capacitySat(), attempt.funding().splicedSat().localSat() - now.localSat(),
+                        attempt.funding().splicedSat().remoteSat() - now.remoteSat(), attempt.feeSat(),
+                        attempt.feeratePerKw(), attempt.initiator(),
+                        splice.isConfirmed(attempt.txid()) ? splice.confirmed().orElseThrow().height() : 0))).toList();
     }
 
     private static Aliases aliases(Funded funded) {
@@ -77,8 +93,8 @@ final class ChannelQueries {
     }
 
     /** What binds one side is what the other has asked for, but for the dust limit, which shapes its own commitment. */
-    private static Limits limits(SideParams own, SideParams other) {
-        return new Limits(other.toSelfDelay(), other.channelReserveSat(), own.dustLimitSat(),
+    private static Limits limits(SideParams own, SideParams other, long reserveSat) {
+        return new Limits(other.toSelfDelay(), reserveSat, own.dustLimitSat(),
                 other.maxHtlcValueInFlightMsat() < 0 ? Long.MAX_VALUE : other.maxHtlcValueInFlightMsat(),
                 other.htlcMinimumMsat(), other.maxAcceptedHtlcs());
     }

@@ -29,6 +29,7 @@ import lnhub.actors.api.PluginApi;
 import lnhub.actors.api.PortraitApi;
 import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.RoutingApi;
+import lnhub.actors.api.SpliceApi;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.api.WalletApi;
 import lnhub.actors.cluster.SentMessages;
@@ -37,6 +38,7 @@ import lnhub.actors.funding.FundingAddresses;
 import lnhub.actors.funding.FundingCalls;
 import lnhub.actors.funding.OpeningCalls;
 import lnhub.actors.funding.PsbtCalls;
+import lnhub.actors.funding.SpliceCalls;
 import lnhub.actors.services.ApiServices;
 import lnhub.persistence.journal.CountedJournal;
 import lnhub.protocol.crypto.PublicKey;
@@ -68,6 +70,7 @@ public final class HubApi implements NodeApi {
     private final ChainEventApi chainEvents;
     private final PsbtApi psbts;
     private final FundingApi fundings;
+    private final SpliceApi splices;
     private final FiguresApi figures;
     private final AtomicLong streams = new AtomicLong();
 
@@ -96,6 +99,7 @@ public final class HubApi implements NodeApi {
         this.openings = new OpeningCalls(services);
         this.chainEvents = new ChainLookout(services);
         this.fundings = new FundingCalls(services, psbts, addresses);
+        this.splices = new SpliceCalls(services, psbts);
         this.figures = new ProcessFigures(services);
     }
 
@@ -187,6 +191,11 @@ public final class HubApi implements NodeApi {
     @Override
     public PsbtApi psbts() {
         return psbts;
+    }
+
+    @Override
+    public SpliceApi splices() {
+        return splices;
     }
 
     @Override

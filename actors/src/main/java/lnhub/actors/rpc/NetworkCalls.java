@@ -87,7 +87,7 @@ final class NetworkCalls implements NetworkApi {
     @Override
     public CompletionStage<GraphEdge> channel(OutPoint funding) {
         Stream<ShortChannelId> ours = services.channels().all().all().stream()
-                .filter(channel -> channel.funding().outPoint().equals(funding)).map(NodeChannel::shortChannelId);
+                .filter(channel -> channel.isAt(funding)).map(NodeChannel::shortChannelId);
         return channel(Stream.concat(ours, services.network().fundings().channel(funding).stream()).findFirst()
                 .orElseThrow(() -> Refusals.notFound("edge not found")));
     }

@@ -48,7 +48,13 @@ final class NewsCalls implements NodeNews {
 
     @Override
     public Subscription channels(Updates<ChannelEvent> updates) {
-        return follow(services.news().channels(), this::event, updates);
+        // lnd has no event for a candidate of a splice.
+        Source<ChannelNews> shown = listener -> services.news().channels().listen(news -> {
+            if (!(news instanceof ChannelNews.Splicing)) {
+                listener.accept(news);
+            }
+        });
+        return follow(shown, this::event, updates);
     }
 
     @Override
@@ -95,6 +101,7 @@ final class NewsCalls implements NodeNews {
             case ChannelNews.Active active -> new ChannelEvent.Active(active.funding(), active.active());
             case ChannelNews.Closed closed -> new ChannelEvent.Closed(closed(closed.channel()));
             case ChannelNews.Resolved over -> new ChannelEvent.Resolved(over.funding(), over.funded());
+            case ChannelNews.Splicing _ -> throw new IllegalArgumentException("a candidate of a splice is no event");
         };
     }
 

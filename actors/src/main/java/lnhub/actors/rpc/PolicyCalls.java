@@ -47,7 +47,7 @@ final class PolicyCalls {
         List<PolicyFailure> failures = new ArrayList<>();
         Map<ChannelRef, RelayPolicy> changes = new LinkedHashMap<>();
         List<NodeChannel> channels = services.channels().all().all().stream()
-                .filter(c -> funding.map(c.funding().outPoint()::equals).orElse(true))
+                .filter(c -> funding.map(c::isAt).orElse(true))
                 .map(services.channels().all()::withoutEngine).toList();
         if (funding.isPresent() && channels.isEmpty()) {
             failures.add(new PolicyFailure(funding.get(), "no open channel has this funding output"));

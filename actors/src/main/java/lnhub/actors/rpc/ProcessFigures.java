@@ -22,10 +22,10 @@ import lnhub.protocol.channel.AwaitingSignature;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.units.ChannelRef;
 
 /** What this process sees and counts by itself. */
@@ -91,7 +91,7 @@ final class ProcessFigures implements FiguresApi {
         Tally tally = Tally.of(commitments, View.LOCAL, List.of());
         boolean active = connected && !ChannelQueries.isShuttingDown(state);
         return new Held(active ? 1 : 0, tally.toHolderMsat(), tally.toOtherMsat(),
-                commitments.funding().capacitySat() * 1000 - tally.toHolderMsat() - tally.toOtherMsat(),
+                tally.inFlightMsat(),
                 commitments.received().size(), commitments.offered().size());
     }
 

@@ -20,6 +20,7 @@ import lnhub.actors.api.OfferApi;
 import lnhub.actors.api.PeerMessage;
 import lnhub.actors.api.PortraitApi;
 import lnhub.actors.backup.ChannelSeal;
+import lnhub.actors.backup.SavedSplices;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.Tip;
@@ -80,7 +81,7 @@ public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables,
     public record Channels(NodeChannels all, AllMembers members, ClosingListeners closingListeners,
             Function<ChannelRef, RecipientRef<ChannelCommand>> entities,
             Function<PublicKey, RecipientRef<PeerCommand>> peers, Function<ChannelRef, ChannelSigner> signers,
-            BooleanSupplier awake, AcceptorApi acceptors) {
+            BooleanSupplier awake, AcceptorApi acceptors, SavedSplices savedSplices) {
     }
 
     /** The chain, and the money on it. @param view heights and fee rates as they were heard of last */

@@ -27,7 +27,7 @@ class CoinbaseFundingTest {
     private static final int MATURITY = 100;
 
     private final List<Command> told = new ArrayList<>();
-    private final Fundings fundings = new Fundings((ref, command) -> told.add(command));
+    private final Fundings fundings = new Fundings((ref, command) -> told.add(command), _ -> { });
 
     /** @param spent by its only input */
     private void fundedBy(OutPoint spent) {

@@ -23,7 +23,7 @@ class FundingsTest {
     private static final int HEIGHT = 700;
 
     private final List<String> told = new ArrayList<>();
-    private final Fundings fundings = new Fundings((ref, command) -> told.add(ref + " " + command));
+    private final Fundings fundings = new Fundings((ref, command) -> told.add(ref + " " + command), _ -> { });
     private final ChainTransaction batch = new ChainTransaction(ScriptedChain.hash("batch"), 2, List.of(), List.of(
             new TransactionOutput(1_000_000, ScriptedChain.script("a")),
             new TransactionOutput(2_000_000, ScriptedChain.script("b"))), 0, ScriptedChain.script("raw"));

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import lnhub.actors.backup.SavedSplices;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.ChainWatcher;
@@ -248,6 +249,6 @@ public abstract class ChannelEntityFixture {
                 new ChannelServices.Surroundings(relay, nobody, directory, localEntities,
                         gossip.ref(), forward -> { }),
                 new ChannelServices.Tables(kit.<ForwardLog.Store>createTestProbe().ref(),
-                        kit.<RevokedLog.Message>createTestProbe().ref(), ref -> false));
+                        kit.<RevokedLog.Message>createTestProbe().ref(), ref -> false, new SavedSplices()));
     }
 }

@@ -72,6 +72,11 @@ class RevokedLogTest {
         }
 
         @Override
+        public void pruned(ChannelRef channel, long belowNumber) {
+            throw new AssertionError("nothing is pruned here");
+        }
+
+        @Override
         public void forgotten(ChannelRef channel) {
             tell(new Forgotten(channel));
         }

@@ -225,7 +225,8 @@ class TwoMembersTest {
         return normal.with(new Funded(was.commitments(), new Debts(owed, answered, Map.of(), was.debts().revoked()),
                 was.remoteReady(), was.remoteAlias(),
                 was.localShutdown(), was.remoteShutdown(), was.openedAtHeight(), was.highestClosingPerKw(),
-                was.chosenClosingPerKw(), Optional.empty(), false));
+                was.chosenClosingPerKw(), Optional.empty(), false,
+                was.splices()));
     }
 
     @Test

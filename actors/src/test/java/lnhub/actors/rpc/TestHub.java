@@ -35,6 +35,7 @@ import lnhub.actors.acceptor.Acceptors;
 import lnhub.actors.api.NodePortrait;
 import lnhub.actors.api.PortraitApi;
 import lnhub.actors.backup.ChannelSeal;
+import lnhub.actors.backup.SavedSplices;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.channel.ChannelEntity;
 import lnhub.actors.channel.OnionKey;
@@ -150,7 +151,7 @@ public final class TestHub implements AutoCloseable {
                 new ApiServices.Channels(channels, processes.apply(channels, connections), closingListeners,
                         ref -> others.getOrDefault(ref, channel.ref()),
                         nodeId -> peers.getOrDefault(nodeId, peer.ref()), TestStates::signer, () -> awake,
-                        Acceptors.start(kit.system(), ChannelPolicy.DEFAULT, wallet::scriptOf)),
+                        Acceptors.start(kit.system(), ChannelPolicy.DEFAULT, wallet::scriptOf), new SavedSplices()),
                 new ApiServices.ChainAccess(chain, view, wallet),
                 new ApiServices.Network(graph::get, () -> true, fundings, id -> Optional.empty(),
                         id -> Optional.empty(), portrait), payments, payments, payments,

@@ -206,6 +206,11 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
     }
 
     @Override
+    public void sendTogether(List<Message> messages) {
+        outbox.exclusively(() -> messages.forEach(this::send));
+    }
+
+    @Override
     public void close(String why) {
         if (closeReason.compareAndSet(null, why)) {
             closing.run();

@@ -62,12 +62,17 @@ final class Outbox {
     long add(byte[] message) {
         long unflushed = unflushedBytes.addAndGet(message.length + TransportCipher.OVERHEAD);
         waitingBytes.addAndGet(message.length + TransportCipher.OVERHEAD);
-        waiting.add(message);
+        exclusively(() -> waiting.add(message));
         if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
             channel.eventLoop().execute(this::drain);
         }
         changed.run();
         return unflushed;
+    }
+
+    /** No other thread adds a message while this runs. */
+    synchronized void exclusively(Runnable adding) {
+        adding.run();
     }
 
     /** The connection's thread: writes until nothing waits or the socket has enough; the rest follows when it can. */

@@ -45,6 +45,11 @@ final class BitcoindFeeCoins {
         }
         if (FeeCoinSelection.isShort(all, reserveSat)) {
             all.addAll(ofDisplaced());
+            // A force close must be able to replace a splice that has taken the wallet's last UTXO.
+            for (OutPoint coin : reservedCoins.leased().ofSplices()) {
+                await(chain.unspentOutput(coin)).filter(output -> FeeCoins.isP2wpkh(output.scriptPubkey()))
+                        .ifPresent(output -> all.add(FeeCoinSelection.of(coin, output.amountSat())));
+            }
         }
         return List.copyOf(all);
     }

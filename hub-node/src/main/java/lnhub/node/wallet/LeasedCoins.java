@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.Lease;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
@@ -40,6 +41,12 @@ final class LeasedCoins {
 
     Set<OutPoint> coins() {
         return all().stream().map(Lease::coin).collect(Collectors.toSet());
+    }
+
+    /** Those that signed splices spend, see {@link Wallet#UNTIL_SPLICED}. */
+    Set<OutPoint> ofSplices() {
+        return leases.values().stream().filter(lease -> lease.untilS() == Wallet.UNTIL_SPLICED).map(Lease::coin)
+                .collect(Collectors.toSet());
     }
 
     boolean has(Bytes32 name, OutPoint coin) {

@@ -344,8 +344,14 @@ final class SeedCoins {
 
     synchronized List<FeeInput> feeUtxos() {
         List<FeeInput> usual = feeUtxos(reservedCoins.all());
-        return FeeCoinSelection.isShort(usual, feeReserve.getAsLong())
-                ? feeUtxos(stranded.keptFromClaims(ledger::isDisplaced)) : usual;
+        if (!FeeCoinSelection.isShort(usual, feeReserve.getAsLong())) {
+            return usual;
+        }
+        // A force close must be able to replace a splice that has taken the wallet's last UTXO.
+        List<OwnOutput> ofSplices = reservedCoins.leased().ofSplices().stream().filter(this::isInChain)
+                .flatMap(coin -> ledger.own(coin).stream()).toList();
+        return Stream.concat(feeUtxos(stranded.keptFromClaims(ledger::isDisplaced)).stream(),
+                FeeCoinSelection.of(ofSplices).stream()).distinct().toList();
     }
 
     private List<FeeInput> feeUtxos(Set<OutPoint> reserved) {
@@ -357,6 +363,7 @@ final class SeedCoins {
     synchronized Set<OutPoint> takenFromClaims(List<FeeInput> wanted) {
         Set<OutPoint> taken = stranded.keptFromClaims(ledger::isDisplaced);
         taken.removeAll(reservedCoins.feeCoins());
+        taken.removeAll(reservedCoins.leased().ofSplices());
         taken.retainAll(new HashSet<>(wanted.stream().map(FeeInput::outPoint).toList()));
         return taken;
     }

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import lnhub.actors.api.OpeningApi;
 import lnhub.ops.lnrpc.Channel;
+import lnhub.ops.lnrpc.ChannelOrBuilder;
 import lnhub.ops.lnrpc.Initiator;
 import lnhub.ops.lnrpc.ListChannelsResponse;
 import lnhub.ops.lnrpc.PendingChannelsResponse;
@@ -18,16 +19,22 @@ final class ChannelMemos {
     }
 
     static CompletionStage<ListChannelsResponse> in(ListChannelsResponse response, OpeningApi openings) {
-        return memos(response.getChannelsList().stream().filter(Channel::getInitiator).map(Channel::getChannelPoint),
-                openings).thenApply(memos -> {
+        return memos(response.getChannelsList().stream().filter(Channel::getInitiator)
+                .map(ChannelMemos::openedAt), openings).thenApply(memos -> {
                     if (memos.isEmpty()) {
                         return response;
                     }
                     ListChannelsResponse.Builder named = response.toBuilder();
                     named.getChannelsBuilderList().forEach(channel ->
-                            channel.setMemo(memos.getOrDefault(txid(channel.getChannelPoint()), "")));
+                            channel.setMemo(memos.getOrDefault(txid(openedAt(channel)), "")));
                     return named.build();
                 });
+    }
+
+    /** The memo is stored with the opening, whose output a splice has replaced. */
+    private static String openedAt(ChannelOrBuilder channel) {
+        return channel.getFormerChannelPointsCount() > 0 ? channel.getFormerChannelPoints(0)
+                : channel.getChannelPoint();
     }
 
     static CompletionStage<PendingChannelsResponse> in(PendingChannelsResponse response, OpeningApi openings) {

@@ -76,6 +76,9 @@ final class ChannelMessages {
                 .addAllAliasScids(channel.aliases().ours().stream().map(ShortChannelId::value).toList())
                 .setPeerScidAlias(chanId(channel.aliases().peers())).setZeroConf(channel.aliases().zeroConf())
                 .setZeroConfConfirmedScid(chanId(channel.aliases().confirmed()))
+                .addAllPendingSplices(SpliceService.pending(channel))
+                .addAllFormerChannelPoints(
+                        channel.splices().former().stream().map(old -> Messages.outPoint(old.outPoint())).toList())
                 .build();
     }
 

@@ -208,6 +208,8 @@ final class LightningService extends BackupService {
     public void pendingChannels(PendingChannelsRequest request, StreamObserver<PendingChannelsResponse> caller) {
         Answers.one(caller, () -> node.info().thenCombine(node.pendingChannels(),
                 (info, pending) -> PendingMessages.pending(pending, info.blockHeight(), request.getIncludeRawTx()))
+                .thenCombine(node.channels(), (response, open) -> response.toBuilder().addAllPendingSplices(
+                        open.stream().flatMap(channel -> SpliceService.pending(channel).stream()).toList()).build())
                 .thenCompose(response -> ChannelMemos.in(response, node.openings())), response -> response);
     }
 

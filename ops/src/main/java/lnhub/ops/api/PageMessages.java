@@ -15,6 +15,7 @@ import lnhub.actors.api.HtlcEvent.Htlc;
 import lnhub.actors.api.NodeApi.Channel;
 import lnhub.actors.api.NodeApi.PendingChannel;
 import lnhub.actors.api.NodeApi.PendingState;
+import lnhub.actors.api.SpliceApi;
 import lnhub.ops.hubrpc.OverviewResponse;
 import lnhub.ops.hubrpc.PageChannel;
 import lnhub.ops.hubrpc.PageDay;
@@ -83,18 +84,20 @@ final class PageMessages {
     }
 
     static List<Channel> mostEarned(List<Channel> all, Earned earned, int most) {
-        return all.stream().sorted(Comparator.comparingLong((Channel channel) -> earned.of(id(channel)).feeMsat())
+        return all.stream().sorted(Comparator.comparingLong((Channel channel) -> earned.of(channel).feeMsat())
                 .thenComparingLong(Channel::capacitySat).reversed().thenComparing(PageMessages::id)).limit(most)
                 .toList();
     }
 
     static PageChannel channel(Channel channel, Earned earned, Map<ShortChannelId, String> names) {
-        Sum sum = earned.of(id(channel));
+        Sum sum = earned.of(channel);
+        List<SpliceApi.Candidate> candidates = channel.splices().candidates();
         return PageChannel.newBuilder().setChanId(id(channel).value()).setPubKey(channel.remoteNodeId().toHex())
                 .setPeerAlias(names.getOrDefault(id(channel), "")).setActive(channel.active())
                 .setCapacity(channel.capacitySat()).setLocal(ChannelMessages.netLocalMsat(channel) / 1000)
                 .setRemote(ChannelMessages.netRemoteMsat(channel) / 1000).setHtlcs(channel.htlcs().size())
-                .setForwards(sum.forwards()).setFeeMsat(sum.feeMsat()).build();
+                .setForwards(sum.forwards()).setFeeMsat(sum.feeMsat())
+                .setSpliceCapacity(candidates.isEmpty() ? 0 : candidates.getLast().capacitySat()).build();
     }
 
     /** Of all channels: whatever was left out of the list is in it. */

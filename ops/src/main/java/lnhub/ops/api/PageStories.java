@@ -55,7 +55,7 @@ record PageStories(NetworkApi network, FeeApi fees, List<Channel> channels, int 
         if (channels.isEmpty()) {
             throw new Refused(Refused.Code.NOT_FOUND, "No such channel is open.");
         }
-        Set<ShortChannelId> ids = channels.stream().flatMap(channel -> channel.shortChannelId().stream())
+        Set<ShortChannelId> ids = channels.stream().flatMap(channel -> channel.ids().stream())
                 .collect(Collectors.toSet());
         Map<ShortChannelId, String> names = network.peerAliases(ids);
         List<CompletableFuture<PageChannelStory>> told = PageMessages.mostEarned(channels, earned, MOST_CHANNELS)
@@ -92,10 +92,10 @@ record PageStories(NetworkApi network, FeeApi fees, List<Channel> channels, int 
         var message = PageChannelStory.newBuilder().setChannel(PageMessages.channel(channel, earned, names))
                 .setChannelPoint(Messages.outPoint(channel.channelPoint()))
                 .setCommitmentType(ChannelMessages.commitmentType(channel.format()).name())
-                .setOpenedHeight(channel.shortChannelId().map(ShortChannelId::blockHeight).orElse(0))
+                .setOpenedHeight(channel.ids().stream().findFirst().map(ShortChannelId::blockHeight).orElse(0))
                 .setSent(channel.sentMsat() / 1000).setReceived(channel.receivedMsat() / 1000)
                 .setBrought(earned.days().stream().flatMap(day -> day.flows().stream()).filter(flow -> flow.incoming()
-                        && channel.shortChannelId().equals(Optional.of(flow.channel())))
+                        && channel.ids().contains(flow.channel()))
                         .mapToLong(flow -> flow.forwards()).sum())
                 .setConnectedPercent(channel.lifetime().isZero() ? 100
                         : (int) (100 * channel.uptime().toMillis() / Math.max(1, channel.lifetime().toMillis())))

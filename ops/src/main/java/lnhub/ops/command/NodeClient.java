@@ -25,6 +25,7 @@ import lnhub.ops.access.ClientAccess;
 import lnhub.ops.hubrpc.FeesGrpc;
 import lnhub.ops.hubrpc.HubGrpc;
 import lnhub.ops.hubrpc.OffersGrpc;
+import lnhub.ops.hubrpc.SplicesGrpc;
 import lnhub.ops.invoicesrpc.InvoicesGrpc;
 import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.StateGrpc;
@@ -150,6 +151,10 @@ public final class NodeClient implements AutoCloseable {
 
     public WalletKitGrpc.WalletKitBlockingStub walletKit() {
         return WalletKitGrpc.newBlockingStub(channel);
+    }
+
+    public SplicesGrpc.SplicesBlockingStub splices() {
+        return SplicesGrpc.newBlockingStub(channel);
     }
 
     public OffersGrpc.OffersBlockingStub offers() {

@@ -21,6 +21,7 @@ public final class Verbs {
                 new BatchOpenChannel(), new ChannelVerbs.ListChannels(),
                 new ChannelVerbs.PendingChannels(), new ChannelVerbs.ClosedChannels(),
                 new ChannelVerbs.ChannelBalance(), new ChannelVerbs.CloseChannel(), new CloseAllChannels(System.in),
+                new SpliceVerbs.Splice(),
                 new BackupVerbs.ExportChanBackup(), new BackupVerbs.VerifyChanBackup(),
                 new BackupVerbs.RestoreChanBackup(), new PaymentVerbs.AddInvoice(),
                 new HoldInvoiceVerbs.AddHoldInvoice(), new HoldInvoiceVerbs.SettleInvoice(),

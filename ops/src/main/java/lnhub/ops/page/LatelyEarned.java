@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import lnhub.actors.api.EarningsApi;
 import lnhub.actors.api.EarningsApi.Flow;
+import lnhub.actors.api.NodeApi;
 import lnhub.protocol.units.ShortChannelId;
 
 /** What the last days have brought, each from midnight to midnight UTC. Those that are over are read only once. */
@@ -53,6 +54,11 @@ public final class LatelyEarned {
 
         public Sum of(ShortChannelId channel) {
             return channels.getOrDefault(channel, Sum.NOTHING);
+        }
+
+        /** Under all the ids that splices have given it. */
+        public Sum of(NodeApi.Channel channel) {
+            return channel.ids().stream().map(this::of).reduce(Sum.NOTHING, Sum::plus);
         }
     }
 

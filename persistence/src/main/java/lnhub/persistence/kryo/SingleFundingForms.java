@@ -7,6 +7,7 @@ import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Debts;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Funded;
+import lnhub.protocol.channel.candidates.Splices;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
@@ -135,7 +136,8 @@ public final class SingleFundingForms {
                     signed.htlcSignatures(),
                     remoteHalf.map(half -> new Funding.Announcement(half.nodeSignature(), half.bitcoinSignature())));
             return new Funded(commitments.with(funding), debts, remoteReady, remoteAlias, localShutdown, remoteShutdown,
-                    openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, false);
+                    openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, false,
+                    Splices.NONE);
         }
     }
 

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import lnhub.protocol.claims.RevokedHtlc;
@@ -74,9 +75,14 @@ public final class RevokedHtlcs {
             throw new IllegalStateException("channel " + channel + " has too many other revoked HTLCs stored at index "
                     + firstIndex);
         }
-        return Sql.update(connection, "UPDATE revoked_htlcs SET lowest_number = ?, highest_number = ?, records = ? "
-                + "WHERE channel = ? AND first_index = ?", lowest(both), highest(both),
-                RevokedHtlc.encode(both).unsafeArray(), channel.unsafeArray(), firstIndex) == 1;
+        return replace(connection, channel, firstIndex, both);
+    }
+
+    private static boolean replace(Connection connection, Bytes32 channel, long firstIndex, List<RevokedHtlc> records)
+            throws SQLException {
+        return !records.isEmpty() && Sql.update(connection, "UPDATE revoked_htlcs SET lowest_number = ?, "
+                + "highest_number = ?, records = ? WHERE channel = ? AND first_index = ?", lowest(records),
+                highest(records), RevokedHtlc.encode(records).unsafeArray(), channel.unsafeArray(), firstIndex) == 1;
     }
 
     private static List<RevokedHtlc> chunk(Connection connection, Bytes32 channel, long firstIndex, String lock)
@@ -112,6 +118,37 @@ public final class RevokedHtlcs {
         List<RevokedHtlc> htlcs = new ArrayList<>();
         chunks.forEach(htlcs::addAll);
         return List.copyOf(htlcs);
+    }
+
+    /**
+     * Deletes a slice of the HTLCs whose last commitment has a number below this one, in one transaction. A chunk that
+     * has others too keeps those.
+     *
+     * @param limit rows, 1 to {@link #MAX_SLICE}
+     * @param fromIndex 0, or what the slice before has returned
+     * @return where to go on; empty when none is left
+     */
+    public OptionalLong prune(Bytes32 channel, long belowNumber, long fromIndex, int limit) throws SQLException {
+        Sql.requireLimit(limit, MAX_SLICE);
+        return Sql.transaction(dataSource, connection -> {
+            List<long[]> rows = Sql.query(connection, "SELECT first_index, highest_number FROM revoked_htlcs "
+                    + "WHERE channel = ? AND first_index >= ? AND lowest_number < ? ORDER BY first_index "
+                    + "FETCH FIRST ? ROWS ONLY", row -> new long[] {row.getLong(1), row.getLong(2)},
+                    channel.unsafeArray(), fromIndex, belowNumber, limit);
+            if (rows.isEmpty()) {
+                return OptionalLong.empty();
+            }
+            long lastIndex = rows.getLast()[0];
+            Sql.update(connection, "DELETE FROM revoked_htlcs WHERE channel = ? AND first_index BETWEEN ? AND ? "
+                    + "AND highest_number < ?", channel.unsafeArray(), fromIndex, lastIndex, belowNumber);
+            for (long[] row : rows) {
+                if (row[1] >= belowNumber) {
+                    replace(connection, channel, row[0], chunk(connection, channel, row[0], " FOR UPDATE").stream()
+                            .filter(htlc -> htlc.lastNumber() >= belowNumber).toList());
+                }
+            }
+            return OptionalLong.of(lastIndex + 1);
+        });
     }
 
     /** Nothing of this channel will be asked for or stored again; {@link #deleteSome} may have it. One small write. */

@@ -35,7 +35,11 @@ public final class WakeTable {
             """;
 
     /** @param revision the sequence number of the record behind which the channel has fallen asleep */
-    public record Sleeper(String entityId, long revision, OutPoint funding) {
+    public record Sleeper(String entityId, long revision, OutPoint funding, boolean spliced) {
+        /** One whose funding output is the one that it has always had. */
+        public Sleeper(String entityId, long revision, OutPoint funding) {
+            this(entityId, revision, funding, false);
+        }
     }
 
     private record Watched(String entityId, OutPoint output) {
@@ -57,6 +61,8 @@ public final class WakeTable {
                 Sleeper sleeper = sorted.get(i);
                 if (known[i] == 0) {
                     Sql.insertIfAbsent(connection, TABLE, sleeper.entityId, sleeper.revision, false);
+                }
+                if (known[i] == 0 || sleeper.spliced) {
                     Sql.insertIfAbsent(connection, OUTPUTS, sleeper.entityId, sleeper.funding.txid().unsafeArray(),
                             sleeper.funding.index());
                 }

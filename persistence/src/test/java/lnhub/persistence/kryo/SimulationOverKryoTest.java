@@ -90,7 +90,7 @@ class SimulationOverKryoTest {
         return live.with(new Funded(funded.commitments(), debts,
                 funded.remoteReady(), funded.remoteAlias(), funded.localShutdown(),
                 funded.remoteShutdown(), funded.openedAtHeight(), funded.highestClosingPerKw(),
-                funded.chosenClosingPerKw(), Optional.empty(), false));
+                funded.chosenClosingPerKw(), Optional.empty(), false, funded.splices()));
     }
 
     private static void isNoticed(UnaryOperator<Event.Recorded> events, UnaryOperator<ChannelState> snapshots) {

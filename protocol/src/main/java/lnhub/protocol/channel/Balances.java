@@ -5,9 +5,11 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Stage;
+import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentHtlc;
@@ -42,15 +44,21 @@ public record Balances(long localMsat, long remoteMsat, long commitFeeSat, long 
     public static Balances of(Live state) {
         Commitments commitments = state.funded().commitments();
         ChannelParams params = commitments.params();
-        CommitmentSpec spec = commitments.spec(View.LOCAL);
+        Tally tally = Tally.of(commitments.on(commitments.funding()), View.LOCAL, List.of());
+        // A deep reorganisation can end a channel on a funding that a splice had replaced, and that has too little.
+        CommitmentSpec spec = new CommitmentSpec(Math.max(0, tally.toHolderMsat()), Math.max(0, tally.toOtherMsat()),
+                tally.feeratePerKw(), commitments.htlcs(View.LOCAL));
+        Funding.Spliced spliced = commitments.funding().splicedSat();
+        long openedSat = commitments.funding().capacitySat() - spliced.localSat() - spliced.remoteSat();
         int untrimmed = untrimmed(params, spec);
-        long startMsat = commitments.localMsat() + commitments.sentMsat() - commitments.receivedMsat();
+        long startMsat = commitments.localMsat() + commitments.sentMsat() - commitments.receivedMsat()
+                - spliced.localSat() * 1000;
         return new Balances(spec.toHolderMsat(), spec.toOtherMsat(),
                 Trimming.commitmentFeeSat(params.format(), spec.feeratePerKw(), untrimmed),
                 params.format().anchorsSat(), params.format().commitmentWeight(untrimmed), spec.feeratePerKw(),
                 spec.htlcs().stream().map(htlc -> inFlight(commitments, htlc)).toList(), commitments.localNumber(),
                 commitments.sentMsat(), commitments.receivedMsat(),
-                params.funder() ? commitments.funding().capacitySat() * 1000 - startMsat : startMsat);
+                params.funder() ? openedSat * 1000 - startMsat : startMsat);
     }
 
     private static int untrimmed(ChannelParams params, CommitmentSpec spec) {

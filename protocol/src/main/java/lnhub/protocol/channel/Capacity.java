@@ -7,6 +7,7 @@ import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.limits.CrossingBuffer;
+import lnhub.protocol.channel.limits.Reserves;
 
 /**
  * What a channel could still carry, by its last signed commitments.
@@ -28,13 +29,13 @@ public record Capacity(boolean open, long sendableMsat, long receivableMsat, int
         }
         // By the rules of Limits.refusal: the HTLC has an output, and there is room for one more.
         long feesMsat = spec.feesMsat(2, 2);
-        long sendable = spec.toOtherMsat() - params.remote().channelReserveSat() * 1000
+        long sendable = spec.toOtherMsat() - Reserves.localSat(commitments) * 1000
                 - (params.funder() ? feesMsat : 0);
         if (params.funder()) {
             sendable = Math.min(sendable,
                     spec.toOtherMsat() - CrossingBuffer.funderKeepsMsat(commitments, spec.otherHtlcs() + 1));
         }
-        long receivable = spec.toHolderMsat() - params.local().channelReserveSat() * 1000
+        long receivable = spec.toHolderMsat() - Reserves.remoteSat(commitments) * 1000
                 - (params.funder() ? 0 : feesMsat);
         int slots = Math.min(params.remote().maxAcceptedHtlcs(), params.local().maxAcceptedHtlcs());
         long inFlight = params.remote().maxHtlcValueInFlightMsat();

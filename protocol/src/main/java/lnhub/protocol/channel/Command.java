@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import lnhub.protocol.channel.candidates.SpliceRequest;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -131,8 +132,12 @@ public sealed interface Command {
     }
 
     /** A backup has this channel. One that is known needs none, and stays what it is. See {@link Event.Restored}. */
-    record Restore(ChannelParams params, FundingOutput funding, Optional<ShortChannelId> place, int openedAtHeight)
-            implements Command {
+    record Restore(ChannelParams params, FundingOutput funding, Optional<ShortChannelId> place, int openedAtHeight,
+            List<FundingOutput> candidates) implements Command {
+        public Restore(ChannelParams params, FundingOutput funding, Optional<ShortChannelId> place,
+                int openedAtHeight) {
+            this(params, funding, place, openedAtHeight, List.of());
+        }
     }
 
     /** The operator vouches that the state imported from lnd was lnd's latest, see {@link Funded#untrustedImport}. */
@@ -152,6 +157,10 @@ public sealed interface Command {
     record Hasten(int feeratePerKw, long budgetSat) implements Command {
     }
 
+    /** Splice, or replace our pending splice. Answered with {@link Effect.Outcome.FundingPublished}, or refused. */
+    record Splice(SpliceRequest request) implements Command {
+    }
+
     record ChangeFeerate(int feeratePerKw) implements Command {
     }
 
@@ -166,6 +175,18 @@ public sealed interface Command {
      * knows that: what would be in the channel is lost if it is not so.
      */
     record FundingWithdrawn(String reason) implements Command {
+    }
+
+    /** The answer to {@link Effect.PrepareSplice}. @param witnesses of the wallet's inputs, in their order */
+    record SplicePrepared(Bytes32 txid, List<Bytes> witnesses) implements Command {
+    }
+
+    /** {@link Effect.PrepareSplice} has failed. @param reason for the operator */
+    record SpliceUnprepared(Bytes32 txid, String reason) implements Command {
+    }
+
+    /** The answer to {@link Effect.PruneRevoked}. */
+    record RevokedPruned(long belowNumber) implements Command {
     }
 
     record FundingFailed(String reason) implements Command {

@@ -7,6 +7,7 @@ import java.util.Set;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.RevokedHtlc;
+import lnhub.protocol.interactivetx.SharedTransaction;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.transactions.CoinChoice;
@@ -30,8 +31,8 @@ public sealed interface Effect {
     }
 
     /**
-     * A funding_created, funding_signed, commitment_signed, revoke_and_ack or signature of a mutual close for the first
-     * time, or a channel_reestablish.
+     * A funding_created, funding_signed, commitment_signed, revoke_and_ack, tx_signatures or signature of a mutual
+     * close for the first time, or a channel_reestablish.
      */
     record SendBinding(Message message) implements Binding {
     }
@@ -72,6 +73,13 @@ public sealed interface Effect {
     record FundChannel(Bytes script, long amountSat, int feeratePerKw, CoinChoice coins) implements Unbinding {
     }
 
+    /**
+     * What must be done before we sign a splice: check that the peer's inputs are confirmed, lease and sign the
+     * wallet's, and write the candidate to {@code channel.backup}. Answered with {@link Command.SplicePrepared}.
+     */
+    record PrepareSplice(SharedTransaction transaction) implements Unbinding {
+    }
+
     /** Tell with {@link Command.FundingFound} whether a block or the mempool has the funding transaction. */
     record FindFunding(OutPoint funding) implements Unbinding {
     }
@@ -86,9 +94,14 @@ public sealed interface Effect {
      * @param sinceHeight no earlier block can have spent it
      * @param place where the channel has been told that it is
      * @param promised whether the channel has only its peer's word for it
+     * @param splice whether it is a splice that is not buried: if that is gone, the channel asks for its parent
      */
     record WatchFunding(OutPoint funding, Bytes script, long capacitySat, int depth, int sinceHeight,
-            Optional<ShortChannelId> place, boolean promised) implements Unbinding {
+            Optional<ShortChannelId> place, boolean promised, boolean splice) implements Unbinding {
+        public WatchFunding(OutPoint funding, Bytes script, long capacitySat, int depth, int sinceHeight,
+                Optional<ShortChannelId> place, boolean promised) {
+            this(funding, script, capacitySat, depth, sinceHeight, place, promised, false);
+        }
     }
 
     /**
@@ -109,6 +122,10 @@ public sealed interface Effect {
 
     /** @param firstIndex of the first among all revoked HTLCs of this channel: storing again changes nothing */
     record StoreRevoked(long firstIndex, List<RevokedHtlc> htlcs) implements Unbinding {
+    }
+
+    /** A splice is buried: delete the revoked HTLCs whose last commitment has a lower number. */
+    record PruneRevoked(long belowNumber) implements Unbinding {
     }
 
     /** The channel is closed and buried: nothing of it has to be remembered for a penalty any more. */

@@ -3,6 +3,8 @@ package lnhub.protocol.channel;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import lnhub.protocol.channel.candidates.PendingSplice;
+import lnhub.protocol.channel.candidates.Splices;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
@@ -31,11 +33,9 @@ import lnhub.protocol.units.ShortChannelId;
 public record Funded(Commitments commitments, Debts debts, boolean remoteReady, Optional<ShortChannelId> remoteAlias,
         Optional<Bytes> localShutdown, Optional<Bytes> remoteShutdown, int openedAtHeight,
         OptionalInt highestClosingPerKw, OptionalInt chosenClosingPerKw, Optional<Boolean> localShutdownFirst,
-        boolean untrustedImport) {
+        boolean untrustedImport, Splices splices) {
     /** So many blocks deep a block's reward can be spent (Bitcoin's consensus rules). */
     public static final int COINBASE_MATURITY = 100;
-    /** What is so deep is taken to stay. */
-    private static final int REORGANISED_BLOCKS = 6;
 
     public Funded {
         if (localShutdownFirst.isEmpty() && localShutdown.isPresent() != remoteShutdown.isPresent()) {
@@ -84,7 +84,7 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
 
     public Funded with(Commitments commitments) {
         return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, remoteShutdown, openedAtHeight,
-                highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, untrustedImport);
+                highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, untrustedImport, splices);
     }
 
     Funded shown() {
@@ -99,12 +99,22 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
 
     public Funded with(Debts debts) {
         return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, remoteShutdown, openedAtHeight,
-                highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, untrustedImport);
+                highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, untrustedImport, splices);
+    }
+
+    Funded with(Splices next) {
+        return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, remoteShutdown, openedAtHeight,
+                highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, untrustedImport, next);
+    }
+
+    /** Whether the output that the channel runs on is not deep in the chain, as after a reorganisation. */
+    public boolean isUnfunded(Link link) {
+        return link.chain().unfunded() || splices.pending().filter(PendingSplice::isUndone).isPresent();
     }
 
     /** Our funding transaction while it is not deep: not yet, or after a reorganisation not any more. */
     public Optional<Bytes> missingTx(Link link) {
-        return fundingTx().filter(tx -> shortChannelId().isEmpty() || link.chain().unfunded());
+        return fundingTx().filter(tx -> shortChannelId().isEmpty() || isUnfunded(link));
     }
 
     /** Nobody else may have it: a mempool can lose what a block has given back. */
@@ -119,17 +129,17 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
     Funded remoteReady(Event.ChannelReadyReceived event) {
         return new Funded(commitments.withRemoteNextPoint(event.nextPoint()), debts, true, event.alias(), localShutdown,
                 remoteShutdown, openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst,
-                untrustedImport);
+                untrustedImport, splices);
     }
 
     Funded aliased(ShortChannelId alias) {
         return new Funded(commitments, debts, remoteReady, Optional.of(alias), localShutdown, remoteShutdown,
-                openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, untrustedImport);
+                openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, untrustedImport, splices);
     }
 
     Funded importTrusted() {
         return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, remoteShutdown, openedAtHeight,
-                highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, false);
+                highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, false, splices);
     }
 
     public Funded announced(Event.AnnouncementSigned half) {
@@ -139,12 +149,13 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
 
     public Funded shutdownDecided(Event.ShutdownDecided decided) {
         return new Funded(commitments, debts, remoteReady, remoteAlias, Optional.of(decided.script()), remoteShutdown,
-                openedAtHeight, decided.highestPerKw(), decided.chosenPerKw(), localShutdownFirst, untrustedImport);
+                openedAtHeight, decided.highestPerKw(), decided.chosenPerKw(), localShutdownFirst, untrustedImport,
+                splices);
     }
 
     public Funded shutdownReceived(Bytes script) {
         return new Funded(commitments, debts, remoteReady, remoteAlias, localShutdown, Optional.of(script),
-                openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, untrustedImport);
+                openedAtHeight, highestClosingPerKw, chosenClosingPerKw, localShutdownFirst, untrustedImport, splices);
     }
 
     /**
@@ -175,12 +186,6 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
         return isOnTrust() && !params().funder();
     }
 
-    /** No earlier block has its close. Since the height was recorded the blocks just below it may have given way. */
-    int unspentBelow() {
-        return Math.max(0, shortChannelId().map(ShortChannelId::blockHeight)
-                .orElse(openedAtHeight) - REORGANISED_BLOCKS);
-    }
-
     /** How long a funding may take to get deep. Where something was pushed to us, also one that is a reward. */
     public int awaitedDepth() {
         return Math.max(params().minimumDepth(), commitments.localMsat() == 0 ? 0 : COINBASE_MATURITY);
@@ -193,7 +198,8 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
 
     /** No mutual close is signed before this holds. Only an HTLC of ours that is proposed already can follow. */
     public boolean maySignClose() {
-        return localShutdown.isPresent() && remoteShutdown.isPresent() && !commitments.hasHtlcs();
+        return localShutdown.isPresent() && remoteShutdown.isPresent() && !commitments.hasHtlcs()
+                && splices.unlocked().isEmpty();
     }
 
     /** What a mutual close pays us, or the peer, before its fee. Meaningful once {@link #maySignClose} holds. */

@@ -37,7 +37,8 @@ import lnhub.protocol.wire.TlvStream;
 public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Update> proposed,
         List<Update> received, Signing signing, ShutdownDue shutdown, Acks acks, Optional<OpeningTerms> negotiation,
         ClosingFees closingFees, VolatileChainState chain, Optional<AnnouncementSignatures> half, Patience patience,
-        ClosingProposals closingProposals) implements UnsignedUpdates {
+        ClosingProposals closingProposals, Quiescence quiescence,
+        CommitmentBatch batch) implements UnsignedUpdates {
 
     /**
      * DOWN: no connection. SYNCING: waiting for the peer's channel_reestablish. READY_FIRST: the same, of a peer that
@@ -62,7 +63,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public static final Link DOWN = new Link(Phase.DOWN, Optional.empty(), List.of(), List.of(), Signing.NONE,
             ShutdownDue.NOT, Acks.NONE, Optional.empty(), ClosingFees.NONE, VolatileChainState.UNKNOWN,
-            Optional.empty(), Patience.NEW, ClosingProposals.NONE);
+            Optional.empty(), Patience.NEW, ClosingProposals.NONE, Quiescence.NONE, CommitmentBatch.NONE);
 
     /** A peer's slip or a race is over after a reconnection or two. */
     private static final int MOST_REFUSALS = 5;
@@ -88,6 +89,11 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     public boolean takesHtlcs() {
         return isUp() && phase != Phase.UNPROVEN && chain.spend().isEmpty()
                 && awaited().filter(Patience.Awaited::isRepeated).isEmpty();
+    }
+
+    /** Whether we may send update_ messages now. */
+    public boolean mayUpdate() {
+        return isUp() && !quiescence.isActive();
     }
 
     /** Whether there is a connection over which this channel is not spoken of, unless the peer begins. */
@@ -171,26 +177,27 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     /** What survives a disconnection: acknowledgements do not belong to the connection. */
     public Link disconnected() {
         return new Link(Phase.DOWN, Optional.empty(), List.of(), List.of(), Signing.NONE, ShutdownDue.NOT, acks,
-                Optional.empty(), closingFees, chain, Optional.empty(), patience, closingProposals);
+                Optional.empty(), closingFees, chain, Optional.empty(), patience, closingProposals, Quiescence.NONE,
+                CommitmentBatch.NONE);
     }
 
     public Link connected(Phase phase, Command.PeerFeatures features) {
         return new Link(phase, Optional.of(features), List.of(), List.of(), Signing.NONE, ShutdownDue.NOT,
                 phase == Phase.UP ? acks.assured(StateTrust.SIGNED) : acks.overANewConnection(), Optional.empty(),
                 closingFees.connected(), chain, Optional.empty(), patience.overANewConnection(),
-                closingProposals.connected());
+                closingProposals.connected(), Quiescence.NONE, CommitmentBatch.NONE);
     }
 
     public Link resumed(Phase phase) {
         return new Link(phase, features, proposed, received, signing, shutdown,
                 acks.assured(StateTrust.REESTABLISHED), negotiation, closingFees, chain, half, patience,
-                closingProposals);
+                closingProposals, quiescence, batch);
     }
 
     /** The peer sends channel_ready first, and channel_reestablish only once it has ours. */
     public Link readyFirst() {
         return new Link(Phase.READY_FIRST, features, proposed, received, signing, shutdown, acks, negotiation,
-                closingFees, chain, half, patience, closingProposals);
+                closingFees, chain, half, patience, closingProposals, quiescence, batch);
     }
 
     /** Without its unknown records, which a stranger can make a hundred kilobytes. */
@@ -221,7 +228,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     /** The peer has signed what we take. */
     public Link accepting() {
         return new Link(Phase.UP, features, proposed, received, signing, shutdown, acks.assured(StateTrust.SIGNED),
-                negotiation, closingFees, chain, half, patience.accepting(), closingProposals);
+                negotiation, closingFees, chain, half, patience.accepting(), closingProposals, quiescence, batch);
     }
 
     public Link awaiting(Optional<Patience.Awaited> answer) {
@@ -234,17 +241,17 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public Link with(Patience patience) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals);
+                chain, half, patience, closingProposals, quiescence, batch);
     }
 
     private Link withHalf(Optional<AnnouncementSignatures> half) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals);
+                chain, half, patience, closingProposals, quiescence, batch);
     }
 
     public Link proposing(Update update) {
         return new Link(phase, features, append(proposed, update), received, signing, shutdown, acks, negotiation,
-                closingFees, chain, half, patience, closingProposals);
+                closingFees, chain, half, patience, closingProposals, quiescence, batch);
     }
 
     public Link receiving(Update update) {
@@ -253,14 +260,14 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public Link receiving(List<Update> received) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals);
+                chain, half, patience, closingProposals, quiescence, batch);
     }
 
     /** After our commitment_signed: nothing of ours is unsigned. */
     public Link signed() {
         boolean fee = proposed.stream().anyMatch(Update.Fee.class::isInstance);
         return new Link(phase, features, List.of(), received, Signing.NONE, shutdown, acks, negotiation, closingFees,
-                chain, half, fee ? patience.withoutObjection() : patience, closingProposals);
+                chain, half, fee ? patience.withoutObjection() : patience, closingProposals, quiescence, batch);
     }
 
     /**
@@ -278,32 +285,46 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public Link signing(Signing signing) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals);
+                chain, half, patience, closingProposals, quiescence, batch);
     }
 
     public Link shutdown(ShutdownDue shutdown) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals);
+                chain, half, patience, closingProposals, quiescence, batch);
     }
 
     public Link with(Acks acks) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals);
+                chain, half, patience, closingProposals, quiescence, batch);
     }
 
     public Link with(Optional<OpeningTerms> negotiation) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals);
+                chain, half, patience, closingProposals, quiescence, batch);
     }
 
     public Link with(ClosingFees fees) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, fees,
-                chain, half, patience, closingProposals);
+                chain, half, patience, closingProposals, quiescence, batch);
     }
 
     public Link with(ClosingProposals closingProposals) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals);
+                chain, half, patience, closingProposals, quiescence, batch);
+    }
+
+    public Link with(Quiescence quiescence) {
+        return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees, chain,
+                half, patience, closingProposals, quiescence, batch);
+    }
+
+    public Link at(SpliceStep step) {
+        return with(quiescence.at(step));
+    }
+
+    public Link with(CommitmentBatch batch) {
+        return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees, chain,
+                half, patience, closingProposals, quiescence, batch);
     }
 
     /** What a command of the chain's says of how far it has been told. */
@@ -361,7 +382,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public Link with(VolatileChainState chain) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals);
+                chain, half, patience, closingProposals, quiescence, batch);
     }
 
     public Link taking(long htlcId) {

@@ -38,7 +38,8 @@ public record Normal(Funded funded) implements Live {
 
     /** Whether a block at this height means nothing to it, fee rates apart: no HTLC waits, no announcement is due. */
     boolean isAtRest(int height, ChannelPolicy policy) {
-        return funded.commitments().isQuiet() && !funded.isShuttingDown() && isAnnouncingOver(height, policy);
+        return funded.commitments().isQuiet() && !funded.isShuttingDown() && funded.splices().areAtRest()
+                && isAnnouncingOver(height, policy);
     }
 
     /** Whether the funding has been deep enough for longer than one block, and the peer has done its part. */
@@ -59,7 +60,8 @@ public record Normal(Funded funded) implements Live {
     public boolean isIdle(Link link, int height, ChannelPolicy policy) {
         boolean waits = !link.takesHtlcs() && (link.phase() != Link.Phase.DOWN || link.isSilent());
         Debts debts = funded.debts();
-        return !waits && !link.hasProposals() && isAtRest(height, policy) && funded.missingTx(link).isEmpty()
+        return !waits && !link.hasProposals() && !link.quiescence().isActive()
+                && isAtRest(height, policy) && funded.missingTx(link).isEmpty()
                 && link.acks().paid().containsAll(debts.upstream().keySet())
                 && link.acks().stored().containsAll(debts.history().keySet())
                 && debts.revoked().chunks(link.acks().revokedStored()).isEmpty();

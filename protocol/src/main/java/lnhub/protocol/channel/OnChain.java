@@ -46,8 +46,9 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     }
 
     private static OnChain begun(Live state, Optional<Bytes> transaction, String reason, boolean lost) {
-        return new OnChain(state.funded().with(state.funded().commitments().ended()), transaction, reason, lost,
-                ChainFacts.NONE, List.of(), List.of(), List.of());
+        Funded funded = new FundingChain(state.funded()).onEnforceable();
+        return new OnChain(funded.with(funded.commitments().ended()), transaction, reason, lost, ChainFacts.NONE,
+                List.of(), List.of(), List.of());
     }
 
     /** @param transaction what was ours to publish, if anything */
@@ -67,7 +68,8 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         }
         ChainFacts.Spend spend = new ChainFacts.Spend(spent.txid(), spent.transaction(), spent.height(),
                 spent.blockHash(), spent.kind(), Optional.empty());
-        OnChain after = with(facts.with(spend), facts.isSpentBy(spent.txid()) ? claims : List.of());
+        OnChain after = new OnChain(new FundingChain(funded).onTip(), transaction, reason, lost, facts.with(spend),
+                resolved, failed, facts.isSpentBy(spent.txid()) ? claims : List.of());
         return provesLoss(spent.kind(), funded) ? after.losing() : after;
     }
 
@@ -173,7 +175,20 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         }
         Optional<Bytes> again = facts.spend().filter(spend -> lost && !(spend.kind() instanceof FundingSpend.Ours))
                 .map(ChainFacts.Spend::transaction).or(() -> transaction);
-        return new OnChain(funded, again, reason, lost, left, resolved, failed, List.of());
+        return new OnChain(new FundingChain(funded).onEnforceable(), again, reason, lost, left, resolved, failed,
+                List.of());
+    }
+
+    /** When a splice enters or leaves the chain, what we have published for another funding output is void. */
+    OnChain after(Event.OfSplice event) {
+        Funded next = SpliceTransitions.apply(funded, event);
+        if (!(event instanceof Event.SpliceConfirmed || event instanceof Event.SpliceUnconfirmed)) {
+            return new OnChain(next, transaction, reason, lost, facts, resolved, failed, claims);
+        }
+        Funded moved = new FundingChain(next).onEnforceable();
+        boolean same = moved.funding().outPoint().equals(funded.funding().outPoint());
+        return new OnChain(moved, transaction.filter(_ -> same), reason, lost, ChainFacts.NONE, resolved, failed,
+                same ? claims : List.of());
     }
 
     private OnChain resolved(Event.OfferedResolved event) {

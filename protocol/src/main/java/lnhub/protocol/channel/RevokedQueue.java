@@ -2,6 +2,7 @@ package lnhub.protocol.channel;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.transactions.CommitmentHtlc;
@@ -45,6 +46,13 @@ public record RevokedQueue(long stored, List<RevokedHtlc> pending) {
         }
         int leaving = Math.toIntExact(Math.min(upTo - stored, pending.size()));
         return new RevokedQueue(stored + leaving, List.copyOf(pending.subList(leaving, pending.size())));
+    }
+
+    /** Without HTLCs whose last commitment is below this number. Full chunks stay: they are on their way. */
+    RevokedQueue pruned(long belowNumber) {
+        int inChunks = pending.size() / CHUNK * CHUNK;
+        return new RevokedQueue(stored, Stream.concat(pending.stream().limit(inChunks),
+                pending.stream().skip(inChunks).filter(htlc -> htlc.lastNumber() >= belowNumber)).toList());
     }
 
     /** Whether a chunk that waits ends here. One of records that a failover has lost says nothing of what waits now. */

@@ -3,6 +3,9 @@ package lnhub.protocol.channel;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import lnhub.protocol.channel.candidates.PendingSplice;
+import lnhub.protocol.channel.candidates.SpliceAttempt;
+import lnhub.protocol.channel.candidates.Splices;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
@@ -29,7 +32,12 @@ public record Unfunded() implements ChannelState {
         Event.Opened nothing = new Event.Opened(0, funding.capacitySat() * 1000, 0, funding.remoteKey(),
                 event.openedAtHeight());
         Funded funded = first(event.params(), funding, nothing, NONE);
-        return new DataLost(event.place().map(funded::confirmed).orElse(funded), ONLY_A_BACKUP);
+        Funded placed = event.place().map(funded::confirmed).orElse(funded);
+        List<SpliceAttempt> attempts =
+                event.candidates().stream().map(output -> SpliceAttempt.restored(placed.funding(), output)).toList();
+        return new DataLost(attempts.isEmpty() ? placed
+                : placed.with(Splices.NONE.with(Optional.of(PendingSplice.of(funding.outPoint(), attempts)))),
+                ONLY_A_BACKUP);
     }
 
     // --- events ---
@@ -53,7 +61,7 @@ public record Unfunded() implements ChannelState {
         return new Normal(new Funded(commitments, Debts.NONE.with(new RevokedQueue(event.revokedHtlcs(), List.of())),
                 true, event.remoteAlias(), Optional.empty(), Optional.empty(),
                 commitments.funding().shortChannelId().map(ShortChannelId::blockHeight).orElse(0), OptionalInt.empty(),
-                OptionalInt.empty(), Optional.empty(), true));
+                OptionalInt.empty(), Optional.empty(), true, Splices.NONE));
     }
 
     /** At commitment 0. @param signature the peer's, of ours */
@@ -65,6 +73,6 @@ public record Unfunded() implements ChannelState {
         Commitments commitments = Commitments.initial(params, funding, opened.localMsat(), opened.remoteMsat(),
                 opened.feeratePerKw(), opened.remoteFirstPoint());
         return new Funded(commitments, Debts.NONE, false, Optional.empty(), Optional.empty(), Optional.empty(),
-                opened.height(), OptionalInt.empty(), OptionalInt.empty(), Optional.empty(), false);
+                opened.height(), OptionalInt.empty(), OptionalInt.empty(), Optional.empty(), false, Splices.NONE);
     }
 }

@@ -30,7 +30,7 @@ public record VolatileChainState(OptionalInt height, Optional<Seen> spend, boole
     public record Seen(Bytes transaction, int height) {
     }
 
-    VolatileChainState at(OptionalInt told) {
+    public VolatileChainState at(OptionalInt told) {
         return new VolatileChainState(told, spend, unfunded, expiring, haste);
     }
 

@@ -30,7 +30,7 @@ public final class FundingScript {
     }
 
     /** The witness that spends the funding output; signatures stand in the order of their keys. */
-    static List<Bytes> witness(PublicKey a, Signature signatureOfA, PublicKey b, Signature signatureOfB) {
+    public static List<Bytes> witness(PublicKey a, Signature signatureOfA, PublicKey b, Signature signatureOfB) {
         Bytes ofA = Bytes.wrap(DerSignature.encode(signatureOfA, UnsignedTransaction.SIGHASH_ALL));
         Bytes ofB = Bytes.wrap(DerSignature.encode(signatureOfB, UnsignedTransaction.SIGHASH_ALL));
         boolean ordered = a.compareTo(b) <= 0;

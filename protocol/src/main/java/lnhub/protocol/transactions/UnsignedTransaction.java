@@ -21,7 +21,7 @@ public record UnsignedTransaction(int version, List<Input> inputs, List<Transact
     public static final int SIGHASH_ALL = 1;
     public static final int SIGHASH_SINGLE_ANYONECANPAY = 0x83;
 
-    private static final long MAX_MONEY_SAT = 21_000_000L * 100_000_000L;
+    public static final long MAX_MONEY_SAT = 21_000_000L * 100_000_000L;
     private static final int OUTPOINT_SIZE = 36;
 
     /** @param sequence the 32 bits of nSequence */
@@ -158,7 +158,8 @@ public record UnsignedTransaction(int version, List<Input> inputs, List<Transact
         return compactSizeLength(field.length()) + field.length();
     }
 
-    private static Bytes encodeWitness(List<Bytes> stack) {
+    /** A witness stack as a transaction has it; no bytes for an empty one. */
+    public static Bytes encodeWitness(List<Bytes> stack) {
         if (stack.isEmpty()) {
             return Bytes.EMPTY;
         }

@@ -16,6 +16,7 @@ final class ChannelCodec {
     static void write(ChannelMessage message, WireWriter w) {
         switch (message) {
             case UpdateMessage update -> write(update, w);
+            case SpliceMessage splice -> SpliceCodec.write(splice, w);
             case CommitmentSigned m -> write(m, w);
             case RevokeAndAck m -> write(m, w);
             case ChannelReestablish m -> write(m, w);

@@ -16,7 +16,8 @@ public sealed interface ChannelMessage extends Message permits OpenChannel,
         RevokeAndAck,
         ChannelReestablish,
         AnnouncementSignatures,
-        UpdateMessage {
+        UpdateMessage,
+                SpliceMessage {
 
     /** The channel it speaks of: the temporary id until funding is known, the permanent one from then on. */
     Bytes32 channelId();

@@ -30,7 +30,7 @@ public record ChannelReestablish(
         return nextCommitmentNumber == 1;
     }
 
-    /** Without its extension, of which we know no record and which may be long. */
+    /** Without its extension, which may be long: the numbers alone can prove a loss of data. */
     public ChannelReestablish bare() {
         return new ChannelReestablish(channelId, nextCommitmentNumber, nextRevocationNumber,
                 yourLastPerCommitmentSecret, myCurrentPerCommitmentPoint, TlvStream.EMPTY);

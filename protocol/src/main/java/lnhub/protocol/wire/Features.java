@@ -27,6 +27,7 @@ public record Features(Bytes bits) {
     public static final int ANCHORS = 22;
     public static final int ROUTE_BLINDING = 24;
     public static final int SHUTDOWN_ANYSEGWIT = 26;
+    public static final int QUIESCE = 34;
     public static final int ATTRIBUTION_DATA = 36;
     public static final int ONION_MESSAGES = 38;
     public static final int ZERO_FEE_COMMITMENTS = 40;
@@ -35,6 +36,7 @@ public record Features(Bytes bits) {
     public static final int PAYMENT_METADATA = 48;
     public static final int ZEROCONF = 50;
     public static final int SIMPLE_CLOSE = 60;
+    public static final int SPLICE = 62;
 
     private static final Map<Integer, String> NAMES = Map.ofEntries(
             Map.entry(DATA_LOSS_PROTECT, "option_data_loss_protect"),
@@ -50,7 +52,7 @@ public record Features(Bytes bits) {
             Map.entry(ROUTE_BLINDING, "option_route_blinding"),
             Map.entry(SHUTDOWN_ANYSEGWIT, "option_shutdown_anysegwit"),
             Map.entry(28, "option_dual_fund"),
-            Map.entry(34, "option_quiesce"),
+            Map.entry(QUIESCE, "option_quiesce"),
             Map.entry(ATTRIBUTION_DATA, "option_attribution_data"),
             Map.entry(ONION_MESSAGES, "option_onion_messages"),
             Map.entry(ZERO_FEE_COMMITMENTS, "zero_fee_commitments"),
@@ -60,7 +62,7 @@ public record Features(Bytes bits) {
             Map.entry(PAYMENT_METADATA, "option_payment_metadata"),
             Map.entry(ZEROCONF, "option_zeroconf"),
             Map.entry(SIMPLE_CLOSE, "option_simple_close"),
-            Map.entry(62, "option_splice"));
+            Map.entry(SPLICE, "option_splice"));
 
     /** Feature to the feature it needs (BOLT 9's table), except needs that are assumed of every node. */
     private static final Map<Integer, Integer> DEPENDENCIES =

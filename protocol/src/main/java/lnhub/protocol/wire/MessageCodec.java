@@ -98,7 +98,8 @@ public final class MessageCodec {
             case ReplyChannelRange.TYPE -> GossipCodec.readReplyChannelRange(reader);
             case GossipTimestampFilter.TYPE -> GossipCodec.readGossipTimestampFilter(reader);
             case OnionMessage.TYPE -> OnionMessage.read(reader);
-            default -> new UnknownMessage(type, reader.rest());
+            default -> SpliceCodec.reads(type) ? SpliceCodec.read(type, reader)
+                    : new UnknownMessage(type, reader.rest());
         };
     }
 }

@@ -31,6 +31,7 @@ import lnhub.actors.api.PluginApi;
 import lnhub.actors.api.PortraitApi;
 import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.RoutingApi;
+import lnhub.actors.api.SpliceApi;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.api.WalletApi;
 import lnhub.node.sandbox.demo.SimulatedNetwork.Fault;
@@ -135,6 +136,11 @@ final class SimulatedNode implements NodeApi {
 
     @Override
     public AcceptorApi acceptors() {
+        throw notTold();
+    }
+
+    @Override
+    public SpliceApi splices() {
         throw notTold();
     }
 

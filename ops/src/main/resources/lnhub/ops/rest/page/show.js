@@ -72,7 +72,8 @@ export function channels(place, all) {
   list(place, all, channel => channel.chan_id, row, (item, channel) => {
     const cells = item.firstChild.children;
     item.firstChild.classList.toggle('away', !channel.active);
-    say(cells[0], peer(channel.peer_alias, channel.pub_key) + (channel.active ? '' : ' (away)'));
+    say(cells[0], peer(channel.peer_alias, channel.pub_key) + (channel.active ? '' : ' (away)')
+        + (+channel.splice_capacity ? ` (splicing to ${number(channel.splice_capacity)})` : ''));
     item.firstChild.title = `channel ${scid(channel.chan_id)}`;
     say(cells[1], number(channel.local));
     liquidity(cells[2], channel);

@@ -10,6 +10,7 @@ import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.commitment.Update;
+import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.TlvStream;
 
@@ -29,6 +30,7 @@ public final class EarlyShutdown {
     }
 
     public static Decision received(Live state, Link link, Shutdown message, Context context) {
+        Violation.check(!link.quiescence().isActive(), "shutdown while the channel is quiescent");
         if (!link.isUp() || link.phase() == Link.Phase.UP || !link.closingFees().early().possible()) {
             return ShuttingDown.received(state, ClosingFees.Early.NONE.in(link), message, context);
         }

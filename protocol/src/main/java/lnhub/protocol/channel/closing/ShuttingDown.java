@@ -45,6 +45,10 @@ public final class ShuttingDown {
                     ? Decision.none(link) : Decision.recorded(link, new Event.ShutdownDecided(
                             funded.localShutdown().orElseThrow(), close.highestPerKw(), funded.chosenClosingPerKw()));
         }
+        if (funded.splices().unlocked().isPresent() || link.quiescence().isActive()) {
+            return Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(
+                    "the channel is being spliced; close it when the splice is locked, or with force")));
+        }
         if (!link.isUp()) {
             return Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(
                     "the peer is not connected; close with force, or wait for it")));
@@ -81,7 +85,8 @@ public final class ShuttingDown {
             case SOON -> canBeTaken(state.funded().commitments(), draft.link());
             case LAST -> isSettled(state, draft);
         };
-        if (due) {
+        // BOLT 2: no shutdown while a splice is not locked.
+        if (due && state.funded().splices().unlocked().isEmpty()) {
             draft.link(draft.link().shutdown(Link.ShutdownDue.NOT));
             draft.effect(message(state.funded()));
         }
@@ -170,7 +175,7 @@ public final class ShuttingDown {
 
     private static boolean isFinished(Live after, DecisionDraft draft) {
         return after.funded().localShutdown().isPresent() && after.funded().remoteShutdown().isPresent()
-                && isSettled(after, draft);
+                && after.funded().splices().unlocked().isEmpty() && isSettled(after, draft);
     }
 
     private static boolean isSettled(Live after, DecisionDraft draft) {

@@ -14,6 +14,7 @@ import lnhub.protocol.channel.DecisionDraft;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Funded;
+import lnhub.protocol.channel.FundingChain;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.NegotiatingClose;
@@ -204,7 +205,8 @@ public final class UnilateralClose {
             return Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(UNTRUSTED_IMPORT)),
                     new Effect.Alert("it is not force closed (" + reason + "): " + UNTRUSTED_IMPORT));
         }
-        Bytes transaction = CommitmentTransactions.signedLocal(state.funded().commitments(), context.signer());
+        Bytes transaction = CommitmentTransactions.signedLocal(
+                new FundingChain(state.funded()).onEnforceable().commitments(), context.signer());
         // Where it enters mempools by itself it waits from now on, whether or not anybody tells; unless the peer's is
         // there.
         boolean enters = state.funded().commitments().feeratePerKw() >= context.feerates().mempoolMinimum();

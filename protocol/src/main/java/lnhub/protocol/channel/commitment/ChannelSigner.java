@@ -4,10 +4,12 @@ import java.util.List;
 import lnhub.protocol.claims.ClaimSigner;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.interactivetx.SharedTransaction;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentKeys;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelAnnouncement;
 
@@ -48,6 +50,9 @@ public interface ChannelSigner extends ClaimSigner {
     Signature signLocalCommitment(Commitment commitment);
 
     Signature signClosing(ClosingTransaction closing);
+
+    /** Signs the input of a splice that spends this funding output. */
+    Signature signSplice(SharedTransaction splice, FundingOutput funding);
 
     /** Our bitcoin_signature (BOLT 7). The signatures in the announcement are ignored. */
     Signature signAnnouncement(ChannelAnnouncement announcement);

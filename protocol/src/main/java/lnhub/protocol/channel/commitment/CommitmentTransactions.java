@@ -11,14 +11,13 @@ import lnhub.protocol.transactions.CommitmentKeys;
 import lnhub.protocol.transactions.HtlcTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.CommitmentSigned;
-import lnhub.protocol.wire.TlvStream;
+import lnhub.protocol.wire.SpliceTlvs;
+import lnhub.protocol.wire.StartBatch;
 
 /** Builds, signs and checks the commitments that {@link Commitments} describes (BOLT 3). */
 public final class CommitmentTransactions {
-    /** commitment_signed carries the funding txid it spends in this TLV (BOLT 2, "Committing Updates So Far"). */
-    private static final long FUNDING_TXID = 1;
-
     private CommitmentTransactions() {
     }
 
@@ -37,15 +36,34 @@ public final class CommitmentTransactions {
 
     /** Our signatures of the peer's next commitment, or of the one that still waits for its revocation. */
     public static CommitmentSigned sign(Commitments commitments, ChannelSigner signer, View view) {
-        Commitments.Remote remote = commitments.remote();
+        return sign(commitments, signer, commitments.remote().nextPoint(), commitments.remote().number() + 1, view);
+    }
+
+    /** The same for each funding, behind start_batch where there are several (BOLT 2, "Batching channel messages"). */
+    public static List<ChannelMessage> signAll(Commitments commitments, ChannelSigner signer, View view) {
+        List<Funding> fundings = commitments.fundings();
+        if (fundings.size() == 1) {
+            return List.of(sign(commitments, signer, view));
+        }
+        List<ChannelMessage> batch = new ArrayList<>();
+        batch.add(new StartBatch(commitments.params().channelId(), fundings.size(), SpliceTlvs.OF_COMMITMENTS));
+        fundings.forEach(funding -> batch.add(sign(commitments.on(funding), signer, view)));
+        return batch;
+    }
+
+    /** Our signatures of the peer's current commitment: the first on a splice's output. */
+    public static CommitmentSigned signCurrent(Commitments commitments, ChannelSigner signer) {
+        return sign(commitments, signer, commitments.remote().point(), commitments.remote().number(), View.REMOTE);
+    }
+
+    private static CommitmentSigned sign(Commitments commitments, ChannelSigner signer, PublicKey point, long number,
+            View view) {
         ChannelParams params = commitments.params();
-        CommitmentKeys keys = signer.remoteKeys(remote.nextPoint(), params.local().basepoints(),
-                params.remote().basepoints());
-        Commitment commitment = Commitment.build(commitments.remoteCommitment(), keys, remote.number() + 1,
-                commitments.spec(view));
+        CommitmentKeys keys = signer.remoteKeys(point, params.local().basepoints(), params.remote().basepoints());
+        Commitment commitment = Commitment.build(commitments.remoteCommitment(), keys, number, commitments.spec(view));
         ChannelSigner.CommitmentSignatures signed = signer.signRemoteCommitment(commitment);
         return new CommitmentSigned(params.channelId(), signed.signature(), signed.htlcSignatures(),
-                TlvStream.of(FUNDING_TXID, commitments.funding().outPoint().txid().toBytes()));
+                SpliceTlvs.ofFundingTxid(commitments.funding().txid()));
     }
 
     private static List<Bytes32> hashes(List<HtlcTransaction> htlcs) {
@@ -58,10 +76,19 @@ public final class CommitmentTransactions {
 
     /** What is wrong with the peer's signatures of our next commitment, if anything is. */
     public static Optional<String> faultIn(Commitments next, ChannelSigner signer, CommitmentSigned message) {
-        long number = next.localNumber() + 1;
+        return faultIn(next, signer, message, next.localNumber() + 1, View.LOCAL_NEXT);
+    }
+
+    /** The same of our current commitment: the first on a splice's output. */
+    public static Optional<String> faultInCurrent(Commitments current, ChannelSigner signer, CommitmentSigned message) {
+        return faultIn(current, signer, message, current.localNumber(), View.LOCAL);
+    }
+
+    private static Optional<String> faultIn(Commitments next, ChannelSigner signer, CommitmentSigned message,
+            long number, View view) {
         ChannelParams params = next.params();
         CommitmentKeys keys = signer.localKeys(number, params.local().basepoints(), params.remote().basepoints());
-        Commitment commitment = Commitment.build(next.localCommitment(), keys, number, next.spec(View.LOCAL_NEXT));
+        Commitment commitment = Commitment.build(next.localCommitment(), keys, number, next.spec(view));
         if (Secp256k1.firstInvalid(List.of(commitment.sighash()), List.of(message.signature()),
                 next.funding().remoteKey()) >= 0) {
             return Optional.of("invalid signature of commitment " + number);

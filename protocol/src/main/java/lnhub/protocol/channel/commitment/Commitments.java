@@ -2,6 +2,7 @@ package lnhub.protocol.channel.commitment;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.CommitmentHtlc;
@@ -14,7 +15,8 @@ import lnhub.protocol.units.Bytes32;
  * The arithmetic of a channel: who owns what in each of its commitments. Durable updates only; proposals that are
  * not signed yet live in the channel's link and are laid on top with {@link #proposing}.
  *
- * @param fundings the outputs on which each commitment is signed. Without splicing there is exactly one
+ * @param fundings the outputs on which each commitment is signed: the one that the channel runs on, whose balances
+ *     these are, and then the candidates of a pending splice
  * @param localNumber of our current commitment
  * @param remote the peer's commitments
  * @param localMsat what we own when every HTLC is still with the side that offered it
@@ -99,6 +101,17 @@ public record Commitments(ChannelParams params, List<Funding> fundings, long loc
         return fundings.stream().map(known -> known.outPoint().equals(next.outPoint()) ? next : known).toList();
     }
 
+    /** These commitments on that output alone, with the balances that they have there. */
+    public Commitments on(Funding other) {
+        return with(localMsatOn(other), remoteMsatOn(other), feeratePerKw, fees, offered, received, nextOfferedId,
+                nextReceivedId).withFundings(List.of(other));
+    }
+
+    /** @param all the first must be the one that the channel runs on */
+    public Commitments withFundings(List<Funding> all) {
+        return with(all, localNumber, remote, unacked, commitmentSentLast);
+    }
+
     public Commitments withReceived(HtlcTable<Htlc.Received> received) {
         return with(localMsat, remoteMsat, feeratePerKw, fees, offered, received, nextOfferedId, nextReceivedId);
     }
@@ -143,6 +156,18 @@ public record Commitments(ChannelParams params, List<Funding> fundings, long loc
         return fundings.getFirst();
     }
 
+    public Optional<Funding> funding(Bytes32 txid) {
+        return fundings.stream().filter(known -> known.txid().equals(txid)).findFirst();
+    }
+
+    long localMsatOn(Funding other) {
+        return localMsat + 1000 * (other.splicedSat().localSat() - funding().splicedSat().localSat());
+    }
+
+    long remoteMsatOn(Funding other) {
+        return remoteMsat + 1000 * (other.splicedSat().remoteSat() - funding().splicedSat().remoteSat());
+    }
+
     /** The shape of our commitments on that funding. */
     public CommitmentParams localCommitment() {
         return params.localCommitment(funding().output());
@@ -155,8 +180,12 @@ public record Commitments(ChannelParams params, List<Funding> fundings, long loc
 
     /** Balances and HTLCs of one commitment that both sides have agreed on. */
     public CommitmentSpec spec(View view) {
-        Tally tally = Tally.of(this, view, List.of());
-        List<CommitmentHtlc> htlcs = new ArrayList<>(tally.htlcs());
+        Tally tally = Tally.of(fundings.size() == 1 ? this : on(funding()), view, List.of());
+        return new CommitmentSpec(tally.toHolderMsat(), tally.toOtherMsat(), tally.feeratePerKw(), htlcs(view));
+    }
+
+    public List<CommitmentHtlc> htlcs(View view) {
+        List<CommitmentHtlc> htlcs = new ArrayList<>(offered.size() + received.size());
         for (Htlc.Offered htlc : offered.htlcs()) {
             if (view.carries(htlc)) {
                 htlcs.add(entry(htlc, view.isLocal()));
@@ -167,7 +196,7 @@ public record Commitments(ChannelParams params, List<Funding> fundings, long loc
                 htlcs.add(entry(htlc, !view.isLocal()));
             }
         }
-        return new CommitmentSpec(tally.toHolderMsat(), tally.toOtherMsat(), tally.feeratePerKw(), htlcs);
+        return htlcs;
     }
 
     private static CommitmentHtlc entry(Htlc htlc, boolean offeredByHolder) {

@@ -9,11 +9,13 @@ import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.interactivetx.SharedTransaction;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentKeys;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.HtlcTransaction;
 import lnhub.protocol.transactions.KeyDerivation;
 import lnhub.protocol.transactions.PerCommitment;
@@ -99,6 +101,11 @@ public final class LocalChannelSigner implements ChannelSigner {
     @Override
     public Signature signClosing(ClosingTransaction closing) {
         return Secp256k1.sign(closing.sighash(), keys.funding());
+    }
+
+    @Override
+    public Signature signSplice(SharedTransaction splice, FundingOutput funding) {
+        return Secp256k1.sign(splice.sharedSighash(funding), keys.funding());
     }
 
     @Override

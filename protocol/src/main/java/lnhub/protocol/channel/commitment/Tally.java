@@ -6,7 +6,8 @@ import lnhub.protocol.transactions.Trimming;
 
 /**
  * The sums of one commitment before its limits are checked: a side that proposed too much is below zero here. Asked
- * for with each HTLC added, so it is counted without building the commitment.
+ * for with each HTLC added, so it is counted without building the commitment. While a splice is pending each
+ * side has the least that any funding gives it, since an update must be valid for all (BOLT 2, "Splice Completion").
  */
 public final class Tally {
     private final ChannelParams params;
@@ -16,9 +17,9 @@ public final class Tally {
     private final int feeratePerKw;
     private long toHolderMsat;
     private long toOtherMsat;
-    private int holderHtlcs;
     private int otherHtlcs;
     private long otherHtlcsMsat;
+    private long inFlightMsat;
     private int untrimmed;
     private int holderUntrimmed;
     private int otherUntrimmedInEither;
@@ -32,8 +33,14 @@ public final class Tally {
         this.dustLimitSat = (local ? params.local() : params.remote()).dustLimitSat();
         this.otherDustLimitSat = (local ? params.remote() : params.local()).dustLimitSat();
         this.feeratePerKw = feeratePerKw;
-        this.toHolderMsat = local ? commitments.localMsat() : commitments.remoteMsat();
-        this.toOtherMsat = local ? commitments.remoteMsat() : commitments.localMsat();
+        long localMsat = Long.MAX_VALUE;
+        long remoteMsat = Long.MAX_VALUE;
+        for (Funding funding : commitments.fundings()) {
+            localMsat = Math.min(localMsat, commitments.localMsatOn(funding));
+            remoteMsat = Math.min(remoteMsat, commitments.remoteMsatOn(funding));
+        }
+        this.toHolderMsat = local ? localMsat : remoteMsat;
+        this.toOtherMsat = local ? remoteMsat : localMsat;
     }
 
     /**
@@ -105,9 +112,8 @@ public final class Tally {
     }
 
     private void count(boolean byHolder, long amountMsat, int by) {
-        if (byHolder) {
-            holderHtlcs += by;
-        } else {
+        inFlightMsat += by * amountMsat;
+        if (!byHolder) {
             otherHtlcs += by;
             otherHtlcsMsat += by * amountMsat;
             otherUntrimmedInEither += isTrimmed(false, amountMsat) && isTrimmedByOther(false, amountMsat) ? 0 : by;
@@ -146,9 +152,9 @@ public final class Tally {
         return feeratePerKw;
     }
 
-    /** HTLCs of both directions. */
-    int htlcs() {
-        return holderHtlcs + otherHtlcs;
+    /** In the HTLCs of both directions. */
+    public long inFlightMsat() {
+        return inFlightMsat;
     }
 
     /** HTLCs that the side which does not hold the commitment has offered: those its limits are about. */

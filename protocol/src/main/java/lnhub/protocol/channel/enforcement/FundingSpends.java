@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Funded;
@@ -20,6 +21,7 @@ import lnhub.protocol.claims.FundingWitness;
 import lnhub.protocol.claims.KnownCommitments;
 import lnhub.protocol.claims.Recognition;
 import lnhub.protocol.transactions.ClosingTransaction;
+import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -59,12 +61,22 @@ public final class FundingSpends {
         Set<Bytes> scripts = new HashSet<>();
         funded.localShutdown().ifPresent(scripts::add);
         funded.remoteShutdown().ifPresent(scripts::add);
-        Optional<Bytes32> next = remote.awaitingRevocation() ? Optional.of(CommitmentTransactions.remote(commitments,
-                remote.nextPoint(), remote.number() + 1, View.REMOTE_SIGNED).txid()) : Optional.empty();
+        Optional<Bytes32> next = remote.awaitingRevocation()
+                ? Optional.of(txid(() -> CommitmentTransactions.remote(commitments, remote.nextPoint(),
+                        remote.number() + 1, View.REMOTE_SIGNED))) : Optional.empty();
         return new KnownCommitments(commitments.localNumber(),
-                CommitmentTransactions.local(commitments, signer, commitments.localNumber(), View.LOCAL).txid(),
-                CommitmentTransactions.remote(commitments, remote.point(), remote.number(), View.REMOTE).txid(),
+                txid(() -> CommitmentTransactions.local(commitments, signer, commitments.localNumber(), View.LOCAL)),
+                txid(() -> CommitmentTransactions.remote(commitments, remote.point(), remote.number(), View.REMOTE)),
                 next, commitments.secrets(), scripts);
+    }
+
+    /** Zeroes where the balances have outgrown a funding that a splice has replaced: no such commitment exists. */
+    private static Bytes32 txid(Supplier<Commitment> commitment) {
+        try {
+            return commitment.get().txid();
+        } catch (IllegalArgumentException unpayable) {
+            return Bytes32.ZEROES;
+        }
     }
 
     /** Also one to an address that the peer has changed since, or that was lost. */

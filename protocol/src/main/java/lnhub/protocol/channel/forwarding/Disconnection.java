@@ -37,6 +37,8 @@ public final class Disconnection {
 
     /** @param lost then no offer is refused: the peer may hold it by a commitment that we have forgotten */
     public static void drop(Live state, Link link, boolean lost, DecisionDraft draft) {
+        link.quiescence().step().pendingRequest().ifPresent(_ -> draft.effect(new Effect.Answer(
+                new Effect.Outcome.Refused("the connection to the peer ended before the splice was negotiated"))));
         for (Update update : link.proposed()) {
             switch (update) {
                 case Update.Remove remove ->

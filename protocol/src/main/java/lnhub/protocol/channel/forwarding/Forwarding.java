@@ -74,6 +74,14 @@ public final class Forwarding {
             refuse(state, origin, Relay.BUSY, draft);
             return draft.decision();
         }
+        if (link.quiescence().isActive()) {
+            if (link.quiescence().letsOffersWait(context.steadyMs()) && link.quiescence().hasRoom()) {
+                draft.link(draft.link().with(link.quiescence().keeping(offer)));
+            } else {
+                refuse(state, origin, Relay.BUSY, draft);
+            }
+            return draft.decision();
+        }
         Commitments commitments = state.funded().commitments();
         long id = commitments.nextOfferedId() + link.proposed().stream().filter(Update.Add.class::isInstance).count();
         Update.Add add = new Update.Add(id, offer.amountMsat(), offer.paymentHash(), offer.cltvExpiry(),
@@ -182,7 +190,7 @@ public final class Forwarding {
         }
         Funded funded = state.funded();
         // What a channel brings in whose funding may never confirm again is not paid on, unless we trust it.
-        boolean busy = funded.debts().isFull() || draft.link().chain().unfunded() && !funded.params().zeroConf()
+        boolean busy = funded.debts().isFull() || funded.isUnfunded(draft.link()) && !funded.params().zeroConf()
                 || !context.room().carries(state, draft.link());
         Tally ours = Limits.atHighestFeerate(funded.commitments(), View.LOCAL, draft.link());
         // HTLCs of ours that have crossed these are in the peer's commitment only, and enter ours when it likes.
@@ -286,7 +294,7 @@ public final class Forwarding {
 
     /** Proposes to remove an HTLC of the peer's; where that is impossible now its outcome is recorded. */
     static void remove(Live state, long htlcId, Settlement settlement, DecisionDraft draft) {
-        if (state instanceof Normal && draft.link().isUp()) {
+        if (state instanceof Normal && draft.link().mayUpdate()) {
             Update.Remove remove = new Update.Remove(htlcId, settlement);
             draft.link(draft.link().proposing(remove));
             draft.effect(new Effect.Send(remove.toMessage(state.funded().params().channelId())));
@@ -411,14 +419,17 @@ public final class Forwarding {
 
     /** On a fresh connection: propose what was decided before, decide what was only proposed before. */
     public static void proposeAgain(Live state, DecisionDraft draft, Context context) {
-        List<Htlc.Received> undecided = new ArrayList<>();
+        proposeRecorded(state, draft);
+        admitAgain(state, state.funded().commitments().received().htlcs().stream()
+                .filter(htlc -> htlc.isUndecided() && htlc.assignment().isEmpty()).toList(), draft, context);
+    }
+
+    /** Proposes the outcomes that were recorded while the peer could not be told. */
+    public static void proposeRecorded(Live state, DecisionDraft draft) {
         for (Htlc.Received htlc : state.funded().commitments().received().htlcs()) {
-            if (htlc.isCommitted() && htlc.settlement().isPresent()) {
+            if (htlc.isCommitted() && htlc.settlement().isPresent() && !draft.link().isRemoving(htlc.id())) {
                 remove(state, htlc.id(), htlc.settlement().get(), draft);
-            } else if (htlc.isCommitted() && htlc.assignment().isEmpty()) {
-                undecided.add(htlc);
             }
         }
-        admitAgain(state, undecided, draft, context);
     }
 }

@@ -74,7 +74,7 @@ public final class Holding {
      * somebody who begins to decide only after that.
      */
     static void refuse(Live state, long htlcId, Settlement refusal, DecisionDraft draft) {
-        if (state instanceof Normal && draft.link().isUp()) {
+        if (state instanceof Normal && draft.link().mayUpdate()) {
             Forwarding.recordSettlement(state.funded(), htlcId, refusal, draft);
         }
         Forwarding.remove(state, htlcId, refusal, draft);
@@ -164,7 +164,7 @@ public final class Holding {
         DecisionDraft draft = new DecisionDraft(link);
         Settlement outcome = Admission.ended(held.get(), end.outcome(), context);
         Forwarding.recordSettlement(state.funded(), end.htlcId(), outcome, draft);
-        if (state instanceof Normal && link.isUp()) {
+        if (state instanceof Normal && link.mayUpdate()) {
             Forwarding.remove(state, end.htlcId(), outcome, draft);
             Forwarding.requestSign(state.funded().commitments(), draft);
         }

@@ -35,6 +35,7 @@ public final class PeerUpdates {
     }
 
     public static Decision receive(Normal state, Link link, UpdateMessage message, Context context) {
+        Violation.check(!link.quiescence().received(), "an update while the channel is quiescent");
         return switch (message) {
             case UpdateAddHtlc add -> add(state, link, add, context);
             case UpdateFulfillHtlc fulfill -> fulfill(state, link, fulfill);
@@ -55,7 +56,7 @@ public final class PeerUpdates {
                 message.cltvExpiry(), message.onion(), Optional.empty(), ChannelTlvs.pathKey(message.tlvs()), 0);
         Link receiving = link.receiving(add);
         Tally next = Tally.of(commitments, View.LOCAL_NEXT, receiving.received());
-        Limits.checkReceived(add, commitments.params(), next, expected);
+        Limits.checkReceived(add, commitments, next, expected);
         // No violation: one that is repeated closes the channel, and this is no fault of the peer's.
         boolean fits = state.funded().debts().revoked().pending().size() < RevokedQueue.MAX_HEARD;
         return fits && context.room().hears(state, receiving) ? Decision.none(receiving)

@@ -26,6 +26,8 @@ import lnhub.protocol.channel.forwarding.Disconnection;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.channel.opening.Establishment;
 import lnhub.protocol.channel.opening.FundingSignature;
+import lnhub.protocol.channel.splicing.SpliceWatch;
+import lnhub.protocol.channel.splicing.Splicing;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ClosingComplete;
 import lnhub.protocol.wire.ClosingSig;
@@ -34,6 +36,8 @@ import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.RevokeAndAck;
 import lnhub.protocol.wire.Shutdown;
+import lnhub.protocol.wire.SpliceLocked;
+import lnhub.protocol.wire.TxSignatures;
 import lnhub.protocol.wire.UpdateMessage;
 
 /** The one way into a channel: the state's handler, with the rules that hold in every state. */
@@ -48,12 +52,18 @@ public final class Channel {
     public static Decision decide(ChannelState state, Command command, Link link, Context context) {
         Link following = link.following(command);
         try {
-            Decision decision = StateHandler.of(state).decide(command, following, context);
+            Decision decision = Splicing.after(state, command, handle(state, command, following, context), context);
             boolean takesOver = command instanceof Command.CaughtUp && link.chainHeight().isEmpty();
             return recordAcknowledgements(state, takesOver ? Barrier.atTakeover(state, decision) : decision, context);
         } catch (Violation violation) {
             return recordAcknowledgements(state, answer(state, command, following, context, violation), context);
         }
+    }
+
+    private static Decision handle(ChannelState state, Command command, Link link, Context context) {
+        Optional<SpliceWatch> splice = SpliceWatch.of(state, context);
+        return splice.isEmpty() ? StateHandler.of(state).decide(command, link, context)
+                : splice.get().decide(command, link, seen -> StateHandler.of(seen).decide(command, link, context));
     }
 
     /**
@@ -120,6 +130,7 @@ public final class Channel {
             case UpdateMessage update -> true;
             case CommitmentSigned signed -> true;
             case Shutdown shutdown -> true;
+            case TxSignatures _, SpliceLocked _ -> true;
             case ClosingSigned _, ClosingComplete _, ClosingSig _ -> true;
             case ChannelReestablish numbers -> true;
             default -> false;

@@ -37,7 +37,7 @@ record ClosedHandler(Closed state) implements StateHandler {
                     new Effect.Send(ErrorMessage.of(state.params().channelId(), "the channel is closed")));
             case Command.Restore backup when state.mayBeFunded() -> restore(backup, link, context);
             case Command.Close close -> refused(link);
-            case Command.ForceClose close -> refused(link);
+            case Command.ForceClose _, Command.Splice _ -> refused(link);
             default -> Decision.none(link);
         };
     }

@@ -1,5 +1,6 @@
 package lnhub.protocol.channel.fsm;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,10 +31,13 @@ import lnhub.protocol.channel.forwarding.CrossedUpdates;
 import lnhub.protocol.channel.forwarding.Forwarding;
 import lnhub.protocol.channel.limits.Limits;
 import lnhub.protocol.channel.limits.Violation;
+import lnhub.protocol.channel.quiescence.Quiescing;
+import lnhub.protocol.channel.splicing.CommitmentBatches;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.RevokeAndAck;
 import lnhub.protocol.wire.TlvStream;
@@ -63,7 +67,7 @@ final class CommitmentDance {
         if (Limits.hasNoOutput(commitments, View.REMOTE_NEXT, link.proposed())) {
             return UnilateralClose.fail(state, link, context, Limits.NO_OUTPUT);
         }
-        CommitmentSigned message = CommitmentTransactions.sign(commitments.proposing(link.proposed(), List.of()),
+        List<ChannelMessage> batch = CommitmentTransactions.signAll(commitments.proposing(link.proposed(), List.of()),
                 context.signer(), View.REMOTE_NEXT);
         Event.CommitmentSent event = new Event.CommitmentSent(link.proposed(), floors(link));
         DecisionDraft draft = new DecisionDraft(link.signed());
@@ -76,7 +80,9 @@ final class CommitmentDance {
             }
         }
         ShuttingDown.sayIfDue((Normal) state.apply(event), draft);
-        return draft.decision(event, List.of(new Effect.SendBinding(message)));
+        List<Effect.Binding> signatures = new ArrayList<>(batch.size());
+        batch.forEach(message -> signatures.add(new Effect.SendBinding(message)));
+        return draft.decision(event, signatures);
     }
 
     private static Map<ChannelRef, Long> floors(Link link) {
@@ -90,8 +96,11 @@ final class CommitmentDance {
     }
 
     /** The peer has signed our next commitment: check it, make it durable, and only then revoke the one before. */
-    static Decision commitmentSigned(Normal state, Link link, CommitmentSigned message, Context context) {
+    static Decision commitmentSigned(Normal state, Link link, List<CommitmentSigned> batch, Context context) {
+        Violation.check(!Quiescing.isQuiescent(state, link), "commitment_signed while the channel is quiescent");
         Commitments commitments = state.funded().commitments();
+        List<CommitmentSigned> signed = CommitmentBatches.byFunding(commitments, batch);
+        CommitmentSigned message = signed.getFirst();
         Commitments next = commitments.proposing(List.of(), link.received());
         Limits.fault(commitments, link, context).ifPresent(fault -> {
             throw Violation.fail(fault);
@@ -104,6 +113,7 @@ final class CommitmentDance {
         Normal after = (Normal) state.apply(event);
         DecisionDraft draft = new DecisionDraft(
                 link.receiving(List.of()).accepting().keepingTaken(liveIds(after)));
+        CommitmentBatches.ofCandidates(next, signed, context.signer()).ifPresent(draft::event);
         List<ForwardRecord> forwards = after.funded().debts().history().entrySet().stream()
                 .filter(entry -> !state.funded().debts().history().containsKey(entry.getKey()))
                 .map(Map.Entry::getValue).toList();

@@ -113,7 +113,7 @@ interface LiveHandler extends StateHandler {
         return switch (command) {
             case Command.FromPeer message -> throw Violation.warn("unexpected message of type "
                     + message.message().type() + " in state " + state().name());
-            case Command.Close close -> Decision.of(link, new Effect.Answer(
+            case Command.Close _, Command.Splice _ -> Decision.of(link, new Effect.Answer(
                     new Effect.Outcome.Refused("the channel is in state " + state().name())));
             default -> Decision.none(link);
         };

@@ -24,6 +24,7 @@ import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.RevokeAndAck;
 import lnhub.protocol.wire.Shutdown;
+import lnhub.protocol.wire.SpliceLocked;
 import lnhub.protocol.wire.UpdateFee;
 
 /** Commands for a channel whose closing transaction is being negotiated. */
@@ -75,7 +76,8 @@ record NegotiatingCloseHandler(NegotiatingClose state) implements LiveHandler {
             case Command.FromPeer(ChannelReady ready) when !funded().remoteReady() -> Decision.recorded(link,
                     new Event.ChannelReadyReceived(ready.secondPerCommitmentPoint(), ChannelTlvs.alias(ready.tlvs())));
             // Sent again after a reconnection where no commitment followed the first; or too late.
-            case Command.FromPeer(ChannelReady _), Command.FromPeer(AnnouncementSignatures _) -> Decision.none(link);
+            case Command.FromPeer(ChannelReady _), Command.FromPeer(AnnouncementSignatures _),
+                    Command.FromPeer(SpliceLocked _) -> Decision.none(link);
             default -> ignore(command, link);
         };
     }

@@ -3,6 +3,7 @@ package lnhub.protocol.channel.fsm;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.CommitmentBatch;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.DataLost;
 import lnhub.protocol.channel.Decision;
@@ -25,6 +26,7 @@ import lnhub.protocol.channel.forwarding.PeerUpdates;
 import lnhub.protocol.channel.limits.FeeExposure;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.channel.opening.Announcing;
+import lnhub.protocol.channel.splicing.Splicing;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.AnnouncementSignatures;
@@ -37,6 +39,7 @@ import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.RevokeAndAck;
 import lnhub.protocol.wire.Shutdown;
+import lnhub.protocol.wire.SpliceMessage;
 import lnhub.protocol.wire.UpdateMessage;
 
 /** Commands for a channel that carries HTLCs (BOLT 2, "Normal Operation"). */
@@ -113,6 +116,10 @@ record NormalHandler(Normal state) implements LiveHandler {
             case Command.OfferRefused refused -> Forwarding.refused(state, link, refused, context);
             case Command.ResumeHeld resume -> Holding.resume(state, link, resume, context);
             case Command.ChangeFeerate change -> changeFeerate(change, link, context);
+            case Command.Splice splice -> new Splicing(state, context).requested(splice.request(), link);
+            case Command.SplicePrepared prepared -> new Splicing(state, context).prepared(prepared, link);
+            case Command.SpliceUnprepared failed -> new Splicing(state, context).unprepared(failed, link);
+            case Command.RevokedPruned pruned -> new Splicing(state, context).pruned(pruned.belowNumber(), link);
             case Command.Close close -> ShuttingDown.close(state, close, link);
             case Command.NewBlock block -> Decision.then(Announcing.ifDeep(state, link, block.height(), context),
                     funded().publishMissing(link));
@@ -123,10 +130,14 @@ record NormalHandler(Normal state) implements LiveHandler {
     }
 
     private Decision fromPeer(ChannelMessage message, Link link, Context context) {
+        if (link.batch().isOpen() && !(message instanceof CommitmentSigned)) {
+            throw Violation.warn("a message of type " + message.type() + " inside a batch");
+        }
         return switch (message) {
             case UpdateMessage update -> PeerUpdates.receive(state, link, update, context);
-            case CommitmentSigned signed -> EarlyShutdown.takeAfter(state,
-                    CommitmentDance.commitmentSigned(state, link, signed, context), context);
+            case CommitmentSigned signed -> new Splicing(state, context).received(signed, link)
+                    .orElseGet(() -> commitmentSigned(signed, link, context));
+            case SpliceMessage splice -> new Splicing(state, context).received(splice, link);
             case RevokeAndAck revoke -> CommitmentDance.revokeAndAck(state, link, revoke, context);
             case Shutdown shutdown -> EarlyShutdown.received(state, link, shutdown, context);
             case ClosingSigned _, ClosingComplete _ when EarlyShutdown.canBeTaken(link) ->
@@ -139,6 +150,16 @@ record NormalHandler(Normal state) implements LiveHandler {
             case ChannelReady again -> Decision.none(link);
             default -> throw Violation.warn("unexpected message of type " + message.type());
         };
+    }
+
+    private Decision commitmentSigned(CommitmentSigned message, Link link, Context context) {
+        boolean batched = link.batch().isOpen();
+        CommitmentBatch batch = batched ? link.batch().with(message) : new CommitmentBatch(1, List.of(message));
+        if (!batch.isFull()) {
+            return Decision.none(link.with(batch));
+        }
+        return EarlyShutdown.takeAfter(state, CommitmentDance.commitmentSigned(state,
+                batched ? link.with(CommitmentBatch.NONE) : link, batch.received(), context), context);
     }
 
     /** The peer does not wait for a fee rate to be settled, see {@link ShuttingDown#hasNoHtlcsLeft}. */
@@ -168,7 +189,7 @@ record NormalHandler(Normal state) implements LiveHandler {
         Commitments commitments = funded().commitments();
         boolean pending = !commitments.fees().isEmpty()
                 || link.proposed().stream().anyMatch(Update.Fee.class::isInstance);
-        if (!funded().params().setsFeerate() || !link.isUp() || pending || funded().isShuttingDown()
+        if (!funded().params().setsFeerate() || !link.mayUpdate() || pending || funded().isShuttingDown()
                 || change.feeratePerKw() == commitments.feeratePerKw()) {
             return Decision.none(link);
         }

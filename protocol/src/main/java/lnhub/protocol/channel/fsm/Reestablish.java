@@ -28,6 +28,7 @@ import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.forwarding.Disconnection;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.channel.opening.Readiness;
+import lnhub.protocol.channel.splicing.SpliceReestablish;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelMessage;
@@ -61,7 +62,8 @@ final class Reestablish {
                 : commitments.secrets().get(revoked - 1).orElseThrow();
         ChannelReestablish message = new ChannelReestablish(commitments.params().channelId(),
                 commitments.localNumber() + 1, revoked, lastSecret,
-                context.signer().commitmentPoint(commitments.localNumber()), TlvStream.EMPTY);
+                context.signer().commitmentPoint(commitments.localNumber()),
+                SpliceReestablish.tlvs(state, draft.link()));
         return draft.decision(new Event.WriteBarrier(), List.of(new Effect.SendBinding(message)));
     }
 
@@ -83,9 +85,10 @@ final class Reestablish {
 
     /** The first message on a connection must be the peer's channel_reestablish, but for {@link #ahead}. */
     static Decision receive(Live state, Link link, ChannelMessage message, Context context) {
-        if (!(message instanceof ChannelReestablish theirs)) {
+        if (!(message instanceof ChannelReestablish received)) {
             return ahead(state, link, message, context);
         }
+        ChannelReestablish theirs = SpliceReestablish.normalised(state, received);
         return switch (ReestablishNumbers.of(state.funded().commitments(), theirs, context.signer())) {
             case ReestablishNumbers.WeAreBehind behind -> Disconnection.lost(state, link, behind.reason());
             case ReestablishNumbers.PeerIsBehind old -> throw tooOld(link, old.reason());
@@ -151,9 +154,16 @@ final class Reestablish {
 
     private static Decision resume(Live state, Link link, ChannelReestablish theirs, ReestablishNumbers.Resume resume,
             Context context) {
+        Decision splice = SpliceReestablish.received(state, link, theirs, context);
+        return splice.and(retransmit((Live) splice.appliedTo(state), splice.link(), theirs, resume, context));
+    }
+
+    private static Decision retransmit(Live state, Link link, ChannelReestablish theirs,
+            ReestablishNumbers.Resume resume, Context context) {
         Commitments commitments = state.funded().commitments();
         List<Effect.Unbinding> effects = new ArrayList<>();
-        boolean unused = theirs.nextCommitmentNumber() == 1 && commitments.localNumber() == 0;
+        boolean unused = theirs.nextCommitmentNumber() == 1 && commitments.localNumber() == 0
+                && !SpliceReestablish.hasSpliced(state, theirs);
         if (unused && state.funded().localReady() || mayLackAlias(state, link)) {
             effects.add(new Effect.Send(Readiness.channelReady(commitments.params(), link, context.signer())));
         }
@@ -182,7 +192,7 @@ final class Reestablish {
      */
     private static boolean mayLackAlias(Live state, Link link) {
         return state instanceof Normal && !state.funded().isShuttingDown() && !state.funded().params().announced()
-                && link.has(Features.SCID_ALIAS);
+                && link.has(Features.SCID_ALIAS) && !link.quiescence().isActive();
     }
 
     private static void resendCommitment(Commitments commitments, ChannelSigner signer,
@@ -195,7 +205,8 @@ final class Reestablish {
                 effects.add(new Effect.Send(update.toMessage(commitments.params().channelId())));
             }
         }
-        effects.add(new Effect.Send(CommitmentTransactions.sign(commitments, signer, View.REMOTE_SIGNED)));
+        CommitmentTransactions.signAll(commitments, signer, View.REMOTE_SIGNED)
+                .forEach(message -> effects.add(new Effect.Send(message)));
     }
 
     /**

@@ -42,7 +42,7 @@ public final class CrossingBuffer {
         if (params.funder()) {
             return next.toOtherMsat() < funderKeepsMsat(commitments, next.otherHtlcs());
         }
-        long keptMsat = params.local().channelReserveSat() * 1000
+        long keptMsat = Reserves.enforcedSat(commitments) * 1000
                 + Tally.feesMsat(params.format(), FeeExposure.lowestFeerate(commitments), 0, 1);
         return keptMsat < minimumFeesMsat(params, crossingOutputs(commitments, proposed));
     }

@@ -24,7 +24,8 @@ public final class Limits {
     }
 
     /** What the peer's update_add_htlc breaks. @param next our next commitment with the HTLC in it */
-    public static void checkReceived(Update.Add add, ChannelParams params, Tally next, long expectedId) {
+    public static void checkReceived(Update.Add add, Commitments commitments, Tally next, long expectedId) {
+        ChannelParams params = commitments.params();
         SideParams local = params.local();
         Violation.check(add.id() == expectedId, "expected HTLC id " + expectedId + ", got " + add.id());
         Violation.check(add.cltvExpiry() < CLTV_LIMIT, "cltv_expiry " + add.cltvExpiry() + " is not a block height");
@@ -36,7 +37,7 @@ public final class Limits {
                 "more than max_htlc_value_in_flight_msat " + local.maxHtlcValueInFlightMsat());
         // An HTLC that crossed ours is sent again after a reconnection: it must be judged as it was the first time.
         long feesMsat = params.funder() ? 0 : next.feesWithoutHoldersHtlcsMsat();
-        Violation.check(next.toOtherMsat() - feesMsat >= local.channelReserveSat() * 1000,
+        Violation.check(next.toOtherMsat() - feesMsat >= Reserves.enforcedSat(commitments) * 1000,
                 "the sender cannot afford HTLC " + add.id() + " above its reserve");
     }
 
@@ -96,14 +97,14 @@ public final class Limits {
         if (next.otherHtlcsMsat() > remote.maxHtlcValueInFlightMsat()) {
             return Optional.of("max_htlc_value_in_flight_msat reached");
         }
-        long reserveMsat = remote.channelReserveSat() * 1000;
+        long reserveMsat = Reserves.localSat(commitments) * 1000;
         Tally dearest = params.funder() ? dearest(commitments, proposing, next) : next;
         long feesMsat = params.funder() ? dearest.feesMsat(FEE_SPIKE_FACTOR, 1) : 0;
         if (next.toOtherMsat() - feesMsat < reserveMsat || spendsUnsignedClaims(commitments, proposing, reserveMsat)) {
             return Optional.of("not enough balance above the reserve and the commitment fee");
         }
         if (!params.funder()
-                && next.toHolderMsat() < next.feesMsat(1, 0) + params.local().channelReserveSat() * 1000) {
+                && next.toHolderMsat() < next.feesMsat(1, 0) + Reserves.remoteSat(commitments) * 1000) {
             return Optional.of("the funder could not pay the commitment fee any more");
         }
         return imprudence(add, dearest, commitments, proposing, context);
@@ -132,22 +133,23 @@ public final class Limits {
     }
 
     /** For how many more HTLCs with outputs the funder could pay, by the rules of {@link #refusal}. */
-    static long payableHtlcs(ChannelParams params, Tally next) {
+    static long payableHtlcs(Commitments commitments, Tally next) {
+        ChannelParams params = commitments.params();
         if (!params.format().funderPaysFee()) {
             return Integer.MAX_VALUE;
         }
         boolean funder = params.funder();
         int factor = funder ? FEE_SPIKE_FACTOR : 1;
         int extra = funder ? 1 : 0;
-        long spendableMsat = funder ? next.toOtherMsat() - params.remote().channelReserveSat() * 1000
-                : next.toHolderMsat() - params.local().channelReserveSat() * 1000;
+        long spendableMsat = funder ? next.toOtherMsat() - Reserves.localSat(commitments) * 1000
+                : next.toHolderMsat() - Reserves.remoteSat(commitments) * 1000;
         long feesMsat = next.feesMsat(factor, extra);
         return (spendableMsat - feesMsat) / (next.feesMsat(factor, extra + 1) - feesMsat);
     }
 
     /** What the peer would take, or should, and we do not want. */
-    private static Optional<String> imprudence(Update.Add add, Tally next, Commitments commitments, UnsignedUpdates proposing,
-            LimitContext context) {
+    private static Optional<String> imprudence(Update.Add add, Tally next, Commitments commitments,
+            UnsignedUpdates proposing, LimitContext context) {
         ChannelPolicy policy = context.policy();
         boolean funder = commitments.params().funder();
         if (PeerBudget.isExceeded(add, commitments, proposing.proposed(), next, context)) {
@@ -189,9 +191,8 @@ public final class Limits {
      */
     public static boolean funderCanPay(Commitments commitments, View view, List<Update> proposed, int room) {
         ChannelParams params = commitments.params();
-        SideParams fundee = params.funder() ? params.remote() : params.local();
-        return funderLeftMsat(params, view, Tally.of(commitments, view, proposed), room)
-                >= fundee.channelReserveSat() * 1000;
+        long reserveSat = params.funder() ? Reserves.localSat(commitments) : Reserves.remoteSat(commitments);
+        return funderLeftMsat(params, view, Tally.of(commitments, view, proposed), room) >= reserveSat * 1000;
     }
 
     private static long funderLeftMsat(ChannelParams params, View view, Tally tally, int room) {
@@ -223,9 +224,8 @@ public final class Limits {
     /** HTLCs are judged at the rate that is proposed, which the funder can take back before he signs. */
     private static boolean hasNoOutput(Commitments commitments, View view, Tally next) {
         ChannelParams params = commitments.params();
-        long inFlightMsat = commitments.funding().capacitySat() * 1000 - next.toHolderMsat() - next.toOtherMsat();
         long fundeeMsat = params.funder() == view.isLocal() ? next.toOtherMsat() : next.toHolderMsat();
-        return next.dustMsat() == inFlightMsat
+        return next.dustMsat() == next.inFlightMsat()
                 && Math.max(funderLeftMsat(params, view, next, 0), fundeeMsat) < highestDustMsat(params);
     }
 

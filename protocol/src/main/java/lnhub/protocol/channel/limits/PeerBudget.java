@@ -83,7 +83,7 @@ final class PeerBudget {
     private boolean isExceeded(Update.Add asked, Commitments commitments, ChannelPolicy policy) {
         ChannelParams params = commitments.params();
         int slots = Math.min(params.remote().maxAcceptedHtlcs(), params.local().maxAcceptedHtlcs());
-        long spendableMsat = commitments.localMsat() - params.remote().channelReserveSat() * 1000;
+        long spendableMsat = commitments.localMsat() - Reserves.localSat(commitments) * 1000;
         long limitMsat = params.remote().maxHtlcValueInFlightMsat();
         long valueMsat = limitMsat < 0 ? spendableMsat : Math.min(spendableMsat, limitMsat);
         boolean dust = next.isDust(asked.amountMsat());
@@ -93,7 +93,7 @@ final class PeerBudget {
                 || own > 1 && asked.amountMsat() < smallBelowMsat
                         && ownSmallMsat > TIMES_FREE * (policy.maxDustExposureMsat() - smallMsat)
                 || severalPayments && ownOutputs > 1 && !dust
-                        && ownOutputs > TIMES_FREE * Limits.payableHtlcs(params, next)
+                        && ownOutputs > TIMES_FREE * Limits.payableHtlcs(commitments, next)
                 || severalPayments && ownMsat > TIMES_FREE * (valueMsat - allMsat);
     }
 }

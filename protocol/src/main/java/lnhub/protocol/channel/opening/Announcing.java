@@ -9,6 +9,8 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.candidates.FormerFunding;
+import lnhub.protocol.channel.candidates.PendingSplice;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
@@ -71,7 +73,8 @@ public final class Announcing {
 
     private static boolean isAllowed(Normal state, Link link, Context context) {
         return state.funded().params().announced() && !state.funded().isShuttingDown() && link.isUp()
-                && state.depth(context.blockHeight()) >= context.policy().announceDepth();
+                && state.depth(context.blockHeight()) >= context.policy().announceDepth()
+                && state.funded().splices().pending().filter(PendingSplice::isUndone).isEmpty();
     }
 
     public static Decision received(Normal state, Link link, AnnouncementSignatures message, Context context) {
@@ -100,6 +103,10 @@ public final class Announcing {
         Funded funded = state.funded();
         ShortChannelId id = funded.shortChannelId().orElseThrow();
         if (!message.shortChannelId().equals(id)) {
+            if (funded.splices().former().stream().map(FormerFunding::shortChannelId)
+                    .anyMatch(message.shortChannelId()::equals)) {
+                return state; // it has crossed our splice_locked
+            }
             // The funding may have moved to another block. The peer says so at every connection (BOLT 7: only warn).
             draft.effect(new Effect.Send(Warning.of(funded.params().channelId(),
                     "short_channel_id " + message.shortChannelId() + " is not this channel's " + id)));

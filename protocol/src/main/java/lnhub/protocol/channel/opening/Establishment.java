@@ -228,7 +228,7 @@ public final class Establishment {
 
     public static Decision restore(Command.Restore backup, Link link) {
         Event.Restored event = new Event.Restored(backup.params(), backup.funding(), backup.place(),
-                backup.openedAtHeight());
+                backup.openedAtHeight(), backup.candidates());
         // A peer that is connected already has been told nothing of it.
         Link silent = link.features().map(features -> link.connected(Link.Phase.DOWN, features)).orElse(link);
         return Decision.recorded(silent, event, Live.watch(Unfunded.restored(event).funded()));

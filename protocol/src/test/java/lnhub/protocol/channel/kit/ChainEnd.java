@@ -66,6 +66,8 @@ public final class ChainEnd {
     private final List<Runnable> missed = new ArrayList<>();
     /** What is wrong with this node. */
     public ChainFault fault = ChainFault.NONE;
+    /** Only a channel that splices is told where its funding is. */
+    Optional<SpliceWatcher> spliceWatcher = Optional.empty();
 
     public ChainEnd(End end, TestLedger ledger, Ledgerbook book) {
         this.end = end;
@@ -114,6 +116,7 @@ public final class ChainEnd {
                 }
             }
         }
+        spliceWatcher.ifPresent(SpliceWatcher::connected);
         tell(new Command.NewBlock(height));
     }
 
@@ -140,6 +143,7 @@ public final class ChainEnd {
             end.entity.state = Records.with(state, "lost", false);
         }
         coins.removeIf(this::isInNoBlock);
+        spliceWatcher.ifPresent(watcher -> watcher.undone(fromHeight));
         tell(new Command.BlocksUndone(fromHeight));
     }
 
@@ -186,6 +190,7 @@ public final class ChainEnd {
     /** The process dies and comes back: what it watches is asked for again. */
     public void restart() {
         end.crash();
+        spliceWatcher.ifPresent(SpliceWatcher::forget);
         watched.clear();
         tell(new Command.PayDebts());
     }
@@ -218,8 +223,14 @@ public final class ChainEnd {
                 publish(signed(publish.publication()));
             }
             case Effect.PublishClaimAgain publish when !isForgottenChild() -> again(signed(publish.publication()));
-            case Effect.WatchFunding watch -> watch(Set.of(watch.funding()));
-            case Effect.WatchOutputs watch -> watch(watch.outputs());
+            case Effect.WatchFunding watch -> {
+                spliceWatcher.filter(watcher -> watcher.watch(watch)).ifPresent(_ -> watched.clear());
+                watch(Set.of(watch.funding()));
+            }
+            case Effect.WatchOutputs watch -> {
+                spliceWatcher.ifPresent(SpliceWatcher::knowsClose);
+                watch(watch.outputs());
+            }
             case Effect.RequestSweeps request when walletIsBusy && request.sweeps().needsUtxos() ->
                     unanswered.add(request);
             case Effect.RequestSweeps request -> sweep(request);

@@ -15,10 +15,12 @@ import lnhub.protocol.channel.kit.TestWallet;
 import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.interactivetx.SharedTransaction;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import org.junit.jupiter.api.Test;
@@ -88,6 +90,11 @@ class MirroredKeysOfALostChannelTest {
         @Override
         public Signature signLocalCommitment(Commitment commitment) {
             return own.signLocalCommitment(commitment);
+        }
+
+        @Override
+        public Signature signSplice(SharedTransaction splice, FundingOutput funding) {
+            return own.signSplice(splice, funding);
         }
 
         @Override

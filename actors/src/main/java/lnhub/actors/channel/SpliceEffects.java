@@ -1,0 +1,98 @@
+package lnhub.actors.channel;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import lnhub.actors.StageFailure;
+import lnhub.actors.chain.Wallet;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.interactivetx.Owner;
+import lnhub.protocol.interactivetx.SharedTransaction;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ChannelRef;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a splice wants of chain, wallet, backup and the store of revoked HTLCs. Nothing here decides anything. */
+final class SpliceEffects {
+    private static final Logger LOG = LoggerFactory.getLogger(SpliceEffects.class);
+
+    private final ChannelRef ref;
+    private final ChannelServices services;
+    private final Consumer<Command> self;
+
+    /** @param self tells the channel; any thread may call it */
+    SpliceEffects(ChannelRef ref, ChannelServices services, Consumer<Command> self) {
+        this.ref = ref;
+        this.services = services;
+        this.self = self;
+    }
+
+    void run(Effect.PruneRevoked prune) {
+        services.tables().revoked().tell(new RevokedLog.Prune(ref, prune.belowNumber()));
+    }
+
+    void run(Effect.PrepareSplice prepare) {
+        SharedTransaction splice = prepare.transaction();
+        OutPoint candidate = splice.sharedOutPoint();
+        CompletionStage<Void> saved = services.tables().savedSplices().await(candidate).exceptionally(_ -> {
+            throw new IllegalStateException("channel.backup could not be written in time");
+        });
+        requireConfirmed(splice).thenCompose(_ -> witnesses(splice)).thenCombine(saved, (witnesses, _) -> witnesses)
+                .whenComplete((witnesses, failure) -> {
+                    if (failure == null) {
+                        self.accept(new Command.SplicePrepared(candidate.txid(), witnesses));
+                    } else {
+                        String why = String.valueOf(StageFailure.cause(failure).getMessage());
+                        LOG.warn("channel {}: a splice is aborted: {}", ref, why);
+                        self.accept(new Command.SpliceUnprepared(candidate.txid(), why));
+                    }
+                });
+    }
+
+    /**
+     * We ask the peer for confirmed inputs: a force close cannot replace a splice that has unconfirmed ancestors. One
+     * at a time, so that a peer's 252 inputs do not hold up what claims ask of bitcoind.
+     */
+    private CompletionStage<Void> requireConfirmed(SharedTransaction splice) {
+        CompletionStage<Void> all = CompletableFuture.completedStage(null);
+        for (SharedTransaction.Input input : splice.inputsOf(Owner.REMOTE)) {
+            all = all.thenCompose(_ -> services.chain().publisher().chain().unspentOutput(input.outPoint()))
+                    .thenAccept(found -> found.orElseThrow(() -> new IllegalStateException("the peer's input "
+                            + input.outPoint().txid().reversed() + ":" + input.outPoint().index()
+                            + " is not confirmed, or spent")));
+        }
+        return all;
+    }
+
+    /** The candidate is in the journal by now, so {@link SpliceLeases} finds what the lease is for. */
+    private CompletionStage<List<Bytes>> witnesses(SharedTransaction splice) {
+        List<OutPoint> utxos = splice.inputsOf(Owner.LOCAL).stream().map(SharedTransaction.Input::outPoint).toList();
+        if (utxos.isEmpty()) {
+            return CompletableFuture.completedStage(List.of());
+        }
+        Wallet wallet = services.chain().wallet();
+        return SpliceLeases.keep(wallet, ref, utxos)
+                .thenCompose(_ -> wallet.signFeeInputs(splice.forWallet(), Optional.empty()))
+                .thenApply(splice::walletWitnesses);
+    }
+
+    /** Should this be lost, {@link SpliceLeases} makes up for it. */
+    void stateChanged(ChannelState before, ChannelState after) {
+        if (before instanceof Live was && was.funded().splices().pending().isPresent()) {
+            int height = services.chain().view().height();
+            List<OutPoint> free = new ArrayList<>(SpliceLeases.inUse(before, height));
+            free.removeAll(SpliceLeases.inUse(after, height));
+            if (!free.isEmpty()) {
+                services.chain().wallet().endLease(SpliceLeases.name(ref), free);
+            }
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package lnhub.actors.funding;
+
+import akka.actor.typed.RecipientRef;
+import akka.actor.typed.javadsl.AskPattern;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.PsbtApi;
+import lnhub.actors.api.SpliceApi;
+import lnhub.actors.chain.ChainView;
+import lnhub.actors.chain.PaymentName;
+import lnhub.actors.chain.Wallet;
+import lnhub.actors.directory.ShownChannel;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.services.ApiServices;
+import lnhub.actors.services.AwakeChannels;
+import lnhub.actors.services.ChosenFeerate;
+import lnhub.actors.services.Errand;
+import lnhub.actors.services.Refusals;
+import lnhub.protocol.channel.AwaitingReady;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Funded;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.candidates.SpliceRequest;
+import lnhub.protocol.channel.candidates.Splices;
+import lnhub.protocol.channel.splicing.SplicePlan;
+import lnhub.protocol.channel.splicing.SpliceRules;
+import lnhub.protocol.interactivetx.Contribution;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
+import org.junit.jupiter.api.Order;
+
+/** The operator's splices: chooses what we contribute, and asks the channel, wherever it is hosted. */
+public final class SpliceCalls implements SpliceApi {
+    /** Beyond the 60 seconds after which a channel gives a splice up. */
+    private static final Duration SIGNED_WITHIN = Duration.ofSeconds(75);
+    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
+
+    private final ApiServices services;
+    private final SpliceInputs wallet;
+    /** Two calls for one channel lease under the same name, and each would release the other's UTXOs. */
+    private final Set<ChannelRef> underWay = ConcurrentHashMap.newKeySet();
+
+    public SpliceCalls(ApiServices services, PsbtApi psbts) {
+        this.services = services;
+        this.wallet = new SpliceInputs(services, psbts);
+    }
+
+    @Override
+    public CompletionStage<Result> in(Order order, long amountSat) {
+        Refusals.within("the amount in satoshi", amountSat, 1, UnsignedTransaction.MAX_MONEY_SAT);
+        return splice(order, "in " + amountSat, false, (funded, perKw) -> wallet.fund(funded, amountSat, perKw));
+    }
+
+    @Override
+    public CompletionStage<Result> out(Order order, long amountSat, Optional<String> address) {
+        Refusals.within("the amount in satoshi", amountSat, 1, UnsignedTransaction.MAX_MONEY_SAT);
+        Wallet own = services.chain().wallet();
+        Optional<Bytes> script = address.map(text -> Refusals.read("the address", text, own::scriptOf));
+        return splice(order, "out " + amountSat + " " + script.map(Bytes::toHex).orElse(""), false, (_, perKw) ->
+                script.<CompletionStage<Bytes>>map(CompletableFuture::completedStage)
+                        .orElseGet(() -> Refusals.ofWallet(own.newAddress()).thenApply(own::scriptOf))
+                        .thenApply(to -> SplicePlan.out(new TransactionOutput(amountSat, to), perKw)));
+    }
+
+    @Override
+    public CompletionStage<Result> bump(Order order) {
+        return splice(order, "bump", true, (funded, perKw) -> wallet.ofLatest(funded)
+                .thenApply(inputs -> SplicePlan.replacing(funded, inputs, perKw)));
+    }
+
+    private CompletionStage<Result> splice(Order order, String terms, boolean replaces,
+            BiFunction<Funded, Integer, CompletionStage<Contribution>> contribute) {
+        Bytes32 name = order.requestId().isEmpty() ? Bytes32.ZEROES : PaymentName.of(order.requestId(), terms);
+        return Errand.of(errand -> find(order.channel()).thenCompose(state -> {
+            Optional<Result> earlier = earlier(state.funded(), name, order.requestId());
+            if (earlier.isPresent()) {
+                return CompletableFuture.completedStage(earlier.get());
+            }
+            requirePossible(state, name, order, replaces);
+            int perKw = feerate(order, state.funded());
+            ChannelRef ref = state.funded().params().ref();
+            if (!underWay.add(ref)) {
+                throw Refusals.precondition("another splice of the channel is being negotiated");
+            }
+            return CompletableFuture.completedStage(null).thenCompose(_ -> contribute.apply(state.funded(), perKw))
+                    .thenCompose(ours -> ask(ref, new SpliceRequest(name, replaces, perKw, ours), order, errand))
+                    .whenComplete((_, _) -> underWay.remove(ref));
+        }));
+    }
+
+    private CompletionStage<Live> find(OutPoint point) {
+        return new AwakeChannels(services).counted().thenCompose(_ -> services.channels().members().find(point))
+                .thenApply(found -> found.map(ShownChannel::state).filter(Live.class::isInstance).map(Live.class::cast)
+                        .orElseThrow(() -> Refusals.notFound("no channel is at " + point.txid().reversed() + ":"
+                                + Integer.toUnsignedString(point.index()))));
+    }
+
+    private static Optional<Result> earlier(Funded funded, Bytes32 name, String requestId) {
+        return funded.splices().receipts().stream()
+                .filter(receipt -> PaymentName.id(receipt.request()).equals(PaymentName.id(name))).findFirst()
+                .map(receipt -> {
+                    Refusals.check(receipt.request().equals(name),
+                            "the request id " + requestId + " was used for another splice of this channel");
+                    return result(receipt);
+                });
+    }
+
+    private static Result result(Splices.Receipt receipt) {
+        return new Result(receipt.funding(), receipt.capacitySat(), receipt.feeSat());
+    }
+
+    /** Before the wallet is touched. The channel checks again, with what only it knows. */
+    private static void requirePossible(Live state, Bytes32 name, Order order, boolean replaces) {
+        if (!(state instanceof Normal)) {
+            throw Refusals.precondition(state instanceof AwaitingReady ? "the channel's funding is not confirmed yet"
+                    : "the channel is not open: it is in state " + state.name());
+        }
+        state.funded().splices().incomplete().ifPresent(signing -> {
+            throw !name.equals(Bytes32.ZEROES) && signing.request().equals(name) ? undecided(order)
+                    : Refusals.precondition("another splice of the channel is being signed");
+        });
+        SpliceRules.obstacle(state.funded(), replaces, true).ifPresent(why -> {
+            throw Refusals.precondition(why);
+        });
+    }
+
+    private int feerate(Order order, Funded funded) {
+        ChainView chain = services.chain().view();
+        ChosenFeerate.check(order.feeratePerKw(), chain);
+        ChosenFeerate.checkKnown(order.feeratePerKw(), chain);
+        int least = funded.splices().unlocked().map(splice -> SpliceRules.leastReplacementPerKw(splice.latest()))
+                .orElse(0);
+        return ChosenFeerate.relayed(order.feeratePerKw(), chain).orElse(Math.max(least, chain.feeratePerKw()));
+    }
+
+    private CompletionStage<Result> ask(ChannelRef ref, SpliceRequest request, Order order, Errand<?> errand) {
+        RecipientRef<ChannelCommand> channel = services.channels().entities().apply(ref);
+        CompletionStage<Effect.Outcome> outcome = errand.isGivenUp()
+                ? CompletableFuture.completedStage(new Effect.Outcome.Refused(Errand.GIVEN_UP))
+                : AskPattern.ask(channel, replyTo -> new ChannelCommand.Ask(new Command.Splice(request), replyTo),
+                        SIGNED_WITHIN, services.system().scheduler());
+        return outcome.exceptionally(_ -> new Effect.Outcome.Uncertain("")).thenCompose(told -> switch (told) {
+            case Effect.Outcome.FundingPublished(OutPoint candidate) -> state(channel).thenApply(state ->
+                    receipt(state, candidate).map(SpliceCalls::result).orElseThrow(() -> undecided(order)))
+                    .exceptionally(_ -> {
+                        throw undecided(order);
+                    });
+            case Effect.Outcome.Refused(String why) -> state(channel).thenCompose(state ->
+                    wallet.release(ref, request.contribution(), state)).handle((_, _) -> {
+                        throw Refusals.precondition(why);
+                    });
+            default -> throw undecided(order);
+        });
+    }
+
+    private CompletionStage<ChannelState> state(RecipientRef<ChannelCommand> channel) {
+        return AskPattern.ask(channel, ChannelCommand.Query::new, ANSWER_WITHIN, services.system().scheduler())
+                .thenApply(ChannelCommand.Snapshot::state);
+    }
+
+    private static Optional<Splices.Receipt> receipt(ChannelState state, OutPoint candidate) {
+        return !(state instanceof Live live) ? Optional.empty() : live.funded().splices().pending()
+                .flatMap(splice -> splice.attempt(candidate.txid())).map(Splices.Receipt::of);
+    }
+
+    private static Refused undecided(Order order) {
+        return new Refused(Refused.Code.DEADLINE_EXCEEDED, "the splice may still be signed when the peer answers: "
+                + (order.requestId().isEmpty() ? "look at pendingchannels before you ask again"
+                        : "ask again with the request id " + order.requestId() + ", which does not splice twice"));
+    }
+}

@@ -1,0 +1,13 @@
+package lnhub.protocol.channel.candidates;
+
+import lnhub.protocol.interactivetx.Contribution;
+import lnhub.protocol.units.Bytes32;
+
+/**
+ * A splice that the operator asks for.
+ *
+ * @param name tells a repeated request from a new one; zeroes if it has none
+ * @param replaces whether it is to replace the pending splice (RBF)
+ */
+public record SpliceRequest(Bytes32 name, boolean replaces, int feeratePerKw, Contribution contribution) {
+}

@@ -1,0 +1,84 @@
+package lnhub.protocol.channel.candidates;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
+
+/**
+ * The splices of one channel.
+ *
+ * @param former oldest first
+ * @param receipts of the operator's latest named requests
+ * @param obsoleteBelow revoked HTLCs whose last commitment has a lower number are to be deleted once the channel's
+ *     funding is buried; 0 when none are
+ */
+public record Splices(Optional<PendingSplice> pending, List<FormerFunding> former, List<Receipt> receipts,
+        long obsoleteBelow) {
+    public static final Splices NONE = new Splices(Optional.empty(), List.of(), List.of(), 0);
+    /** The output that opened the channel, and the latest ones. */
+    private static final int MAX_FORMER = 16;
+    private static final int MAX_RECEIPTS = 32;
+
+    /** What came of a request. */
+    public record Receipt(Bytes32 request, OutPoint funding, long capacitySat, long feeSat) {
+        public static Receipt of(SpliceAttempt attempt) {
+            return new Receipt(attempt.request(), attempt.funding().outPoint(), attempt.funding().capacitySat(),
+                    attempt.feeSat());
+        }
+    }
+
+    /** The pending splice until both sides have locked a candidate. */
+    public Optional<PendingSplice> unlocked() {
+        return pending.filter(splice -> splice.locked().isEmpty());
+    }
+
+    /** The candidate whose signatures are still being exchanged. The channel is quiescent meanwhile. */
+    public Optional<SpliceAttempt> incomplete() {
+        return unlocked().map(PendingSplice::latest).filter(last -> last.stage() != SpliceAttempt.Stage.COMPLETE);
+    }
+
+    public List<SpliceAttempt> attempts() {
+        return pending.map(PendingSplice::attempts).orElse(List.of());
+    }
+
+    /** Whether blocks change nothing for them. */
+    public boolean areAtRest() {
+        return pending.isEmpty() && obsoleteBelow == 0;
+    }
+
+    /** Whether a former funding or a candidate is at this output. */
+    public boolean has(OutPoint outPoint) {
+        return former.stream().anyMatch(old -> old.outPoint().equals(outPoint))
+                || attempts().stream().anyMatch(attempt -> attempt.funding().outPoint().equals(outPoint));
+    }
+
+    public Splices with(Optional<PendingSplice> splice) {
+        return new Splices(splice, former, receipts, obsoleteBelow);
+    }
+
+    public Splices replacing(FormerFunding old, long firstNumber) {
+        return new Splices(pending, appended(former, old, MAX_FORMER, 1), receipts, firstNumber);
+    }
+
+    /** @param done as it was before it became complete */
+    public Splices receipted(SpliceAttempt done) {
+        return done.request().equals(Bytes32.ZEROES) || done.stage() == SpliceAttempt.Stage.COMPLETE ? this
+                : new Splices(pending, former, appended(receipts, Receipt.of(done), MAX_RECEIPTS, 0), obsoleteBelow);
+    }
+
+    public Splices pruned() {
+        return new Splices(pending, former, receipts, 0);
+    }
+
+    /** @param dropped the index that gives way when the list is full */
+    private static <T> List<T> appended(List<T> list, T last, int most, int dropped) {
+        List<T> all = new ArrayList<>(list);
+        all.add(last);
+        if (all.size() > most) {
+            all.remove(dropped);
+        }
+        return List.copyOf(all);
+    }
+}

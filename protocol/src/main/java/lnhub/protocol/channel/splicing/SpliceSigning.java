@@ -1,0 +1,133 @@
+package lnhub.protocol.channel.splicing;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import lnhub.protocol.channel.Context;
+import lnhub.protocol.channel.Decision;
+import lnhub.protocol.channel.DecisionDraft;
+import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.FundingChain;
+import lnhub.protocol.channel.Link;
+import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.SpliceStep;
+import lnhub.protocol.channel.candidates.SpliceAttempt;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.FundingSignatures;
+import lnhub.protocol.channel.limits.Violation;
+import lnhub.protocol.crypto.Secp256k1;
+import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.interactivetx.NegotiationFailure;
+import lnhub.protocol.interactivetx.Owner;
+import lnhub.protocol.interactivetx.PeerWitnesses;
+import lnhub.protocol.interactivetx.SharedTransaction;
+import lnhub.protocol.transactions.FundingOutput;
+import lnhub.protocol.transactions.FundingScript;
+import lnhub.protocol.transactions.UnsignedTransaction;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.CommitmentSigned;
+import lnhub.protocol.wire.SpliceTlvs;
+import lnhub.protocol.wire.TxSignatures;
+
+/**
+ * The signatures of a negotiated splice: commitment_signed both ways, then tx_signatures. Ours leaves only when the
+ * peer's signature of our commitment on the new output is recorded, and the backup has that output.
+ */
+record SpliceSigning(Normal state, SpliceAttempt attempt, Context context) {
+    /** Of the candidate whose signatures are being exchanged, if there is one. */
+    static Optional<SpliceSigning> of(Normal state, Context context) {
+        return state.funded().splices().incomplete().map(attempt -> new SpliceSigning(state, attempt, context));
+    }
+
+    private Commitments commitments() {
+        return state.funded().commitments();
+    }
+
+    private SharedTransaction transaction() {
+        return attempt.transaction().orElseThrow();
+    }
+
+    private boolean hasPeerCommitment() {
+        return commitments().funding(attempt.txid()).isPresent();
+    }
+
+    /** Whether this is the answer to our {@link Effect.PrepareSplice} on this connection. */
+    boolean awaitsPreparation(Bytes32 txid, Link link) {
+        return attempt.stage() == SpliceAttempt.Stage.NEGOTIATED && attempt.txid().equals(txid)
+                && link.quiescence().step() instanceof SpliceStep.Signing;
+    }
+
+    /** Nothing can fail on our side from here on, so the peer never signs a splice that we then have to abort. */
+    Decision prepared(List<Bytes> witnesses, Link link) {
+        return thenSignIfFirst(Decision.recorded(link, new Event.SpliceCommitmentSent(witnesses),
+                new Effect.SendBinding(commitment())));
+    }
+
+    CommitmentSigned commitment() {
+        return CommitmentTransactions.signCurrent(commitments().on(attempt.funding()), context.signer());
+    }
+
+    /** No revocation follows: the commitment number stays. */
+    Decision received(CommitmentSigned message, Link link) {
+        if (hasPeerCommitment()) {
+            Violation.check(SpliceTlvs.fundingTxid(message).map(attempt.txid()::equals).orElse(true),
+                    "commitment_signed before the splice is signed");
+            return Decision.none(link);
+        }
+        CommitmentTransactions.faultInCurrent(commitments().on(attempt.funding()), context.signer(), message)
+                .ifPresent(fault -> {
+                    throw new NegotiationFailure(fault);
+                });
+        return thenSignIfFirst(Decision.recorded(link, new Event.SpliceCommitmentsReceived(
+                List.of(new FundingSignatures(attempt.txid(), message.signature(), message.htlcSignatures())))));
+    }
+
+    private Decision thenSignIfFirst(Decision before) {
+        SpliceSigning next = of((Normal) before.appliedTo(state), context).orElseThrow();
+        boolean due = attempt.signsFirst() && next.attempt.stage() == SpliceAttempt.Stage.COMMITTED
+                && next.hasPeerCommitment();
+        return due ? before.and(next.sign(before.link())) : before;
+    }
+
+    private Decision sign(Link link) {
+        return Decision.recorded(link, new Event.SpliceSignaturesSent(), new Effect.SendBinding(signatures()));
+    }
+
+    /** Signatures are deterministic, so a retransmission repeats them. */
+    TxSignatures signatures() {
+        return new TxSignatures(commitments().params().channelId(), attempt.txid(), attempt.witnesses(),
+                SpliceTlvs.ofSharedSignature(ourSignature()));
+    }
+
+    private FundingOutput parent() {
+        return new FundingChain(state.funded()).root().output();
+    }
+
+    private Signature ourSignature() {
+        return context.signer().signSplice(transaction(), parent());
+    }
+
+    Decision received(TxSignatures message, Link link) {
+        Violation.check(hasPeerCommitment() && attempt.stage() != SpliceAttempt.Stage.NEGOTIATED,
+                "tx_signatures before commitment_signed");
+        NegotiationFailure.check(message.txid().equals(attempt.txid()), "tx_signatures is for another transaction");
+        FundingOutput parent = parent();
+        Signature theirs = SpliceTlvs.sharedSignature(message)
+                .filter(shared -> Secp256k1.verify(transaction().sharedSighash(parent), shared, parent.remoteKey()))
+                .orElseThrow(() -> Violation.fail("tx_signatures has no valid shared_input_signature"));
+        PeerWitnesses.check(transaction(), message.witnesses());
+        Bytes shared = UnsignedTransaction.encodeWitness(
+                FundingScript.witness(parent.localKey(), ourSignature(), parent.remoteKey(), theirs));
+        Bytes signed = transaction().signed(Map.of(Owner.SHARED, List.of(shared), Owner.LOCAL, attempt.witnesses(),
+                Owner.REMOTE, message.witnesses()));
+        DecisionDraft draft = new DecisionDraft(link.at(new SpliceStep.Over()));
+        draft.bind(new Event.SpliceCompleted(signed), new Effect.PublishTx(signed));
+        if (attempt.initiator()) {
+            draft.effect(new Effect.Answer(new Effect.Outcome.FundingPublished(attempt.funding().outPoint())));
+        }
+        return (attempt.isSigned() ? Decision.none(link) : sign(link)).and(draft.decision());
+    }
+}
