@@ -53,6 +53,11 @@ public record SpliceAttempt(Funding funding, Stage stage, boolean initiator, boo
         return stage == Stage.SIGNED || stage == Stage.COMPLETE;
     }
 
+    /** Whether neither side can have signed it yet. A peer that has must close the channel if we forget it. */
+    public boolean canBeWithdrawn() {
+        return stage == Stage.NEGOTIATED || stage == Stage.COMMITTED && signsFirst;
+    }
+
     public SpliceAttempt committed(List<Bytes> walletWitnesses) {
         return with(Stage.COMMITTED, transaction, walletWitnesses, signed);
     }

@@ -43,6 +43,12 @@ public record Splices(Optional<PendingSplice> pending, List<FormerFunding> forme
         return pending.map(PendingSplice::attempts).orElse(List.of());
     }
 
+    /** Whether this is a candidate, and both sides have locked another. */
+    public boolean hasLostToTheLock(Bytes32 txid) {
+        return pending.filter(splice -> splice.attempt(txid).isPresent()).flatMap(PendingSplice::locked)
+                .filter(winner -> !winner.equals(txid)).isPresent();
+    }
+
     /** Whether blocks change nothing for them. */
     public boolean areAtRest() {
         return pending.isEmpty() && obsoleteBelow == 0;

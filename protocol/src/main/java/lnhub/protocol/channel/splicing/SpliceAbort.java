@@ -10,6 +10,7 @@ import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Quiescence;
 import lnhub.protocol.channel.SpliceStep;
+import lnhub.protocol.channel.candidates.PendingSplice;
 import lnhub.protocol.channel.candidates.SpliceAttempt;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.units.VisibleText;
@@ -31,11 +32,14 @@ final class SpliceAbort {
 
     /** Drops the candidate that is not signed, and tells whoever has asked for it. */
     static Decision forget(Normal state, Link link, String why) {
+        return drop(state.funded().splices().incomplete().filter(last -> !last.isSigned()), link, why);
+    }
+
+    private static Decision drop(Optional<SpliceAttempt> candidate, Link link, String why) {
         DecisionDraft draft = new DecisionDraft(link.at(new SpliceStep.None()));
-        Optional<SpliceAttempt> unsigned = state.funded().splices().incomplete().filter(last -> !last.isSigned());
-        unsigned.ifPresent(_ -> draft.event(new Event.SpliceAborted()));
+        candidate.ifPresent(_ -> draft.event(new Event.SpliceAborted()));
         if (link.quiescence().step().pendingRequest().isPresent()
-                || unsigned.filter(SpliceAttempt::initiator).isPresent()) {
+                || candidate.filter(SpliceAttempt::initiator).isPresent()) {
             draft.effect(new Effect.Answer(new Effect.Outcome.Refused(why)));
         }
         return draft.decision();
@@ -46,7 +50,10 @@ final class SpliceAbort {
         if (quiescence.step() instanceof SpliceStep.Aborting) {
             return Decision.none(link.at(new SpliceStep.Over()));
         }
-        if (state.funded().splices().incomplete().filter(SpliceAttempt::isSigned).isPresent()) {
+        Optional<SpliceAttempt> signed = state.funded().splices().incomplete().filter(SpliceAttempt::isSigned);
+        boolean outdone = signed.isPresent() && state.funded().splices().unlocked().flatMap(PendingSplice::localLocked)
+                .isPresent();
+        if (signed.isPresent() && !outdone) {
             // The peer can still publish it, and would sign no more commitments on it. Ours must spend the funding.
             throw Violation.fail("tx_abort after our tx_signatures");
         }
@@ -55,7 +62,8 @@ final class SpliceAbort {
             return Decision.of(link, echo);
         }
         byte[] reason = message.data().slice(0, Math.min(message.data().length(), LONGEST_REASON)).toArray();
-        return forget(state, link, "the peer has aborted the splice: "
+        // A replacement that we have signed cannot confirm once a rival is deep enough for our splice_locked.
+        return drop(state.funded().splices().incomplete(), link, "the peer has aborted the splice: "
                         + VisibleText.escape(new String(reason, StandardCharsets.US_ASCII)))
                 .and(Decision.of(link.at(new SpliceStep.Over()), echo));
     }

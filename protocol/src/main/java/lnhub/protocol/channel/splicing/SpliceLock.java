@@ -53,7 +53,7 @@ record SpliceLock(Normal state, Context context) {
 
     private Decision abortReplacement(Link link) {
         String why = "the splice has confirmed";
-        if (funded().splices().incomplete().filter(last -> !last.isSigned()).isPresent()) {
+        if (funded().splices().incomplete().filter(SpliceAttempt::canBeWithdrawn).isPresent()) {
             return link.isUp() ? SpliceAbort.send(state, link, why, why) : SpliceAbort.forget(state, link, why);
         }
         SpliceStep step = link.quiescence().step();

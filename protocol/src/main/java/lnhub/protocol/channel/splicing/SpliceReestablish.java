@@ -93,6 +93,10 @@ public final class SpliceReestablish {
                     .map(attempt -> new Effect.Send(new SpliceSigning(state, attempt, context).signatures()))
                     .toArray(Effect.Unbinding[]::new));
         }
+        return abort(state, link, context);
+    }
+
+    private static Decision abort(Normal state, Link link, Context context) {
         return SpliceAbort.send(state, link.with(Quiescence.begun(context.steadyMs(), false, new SpliceStep.None())),
                 SpliceAbort.DISCONNECTED, SpliceAbort.DISCONNECTED);
     }
@@ -105,8 +109,8 @@ public final class SpliceReestablish {
             throw Violation.fail("next_funding names another splice than ours");
         }
         if (theirs.isEmpty() && !attempt.isSigned()) {
-            // It cannot have our tx_signatures, so it has forgotten the splice. Its tx_abort follows.
-            return SpliceAbort.forget(ours.state(), link, SpliceAbort.DISCONNECTED);
+            // It cannot have our tx_signatures, so it has forgotten the splice. Its tx_abort crosses ours.
+            return abort(ours.state(), link, context);
         }
         DecisionDraft draft = new DecisionDraft(link.with(Quiescence.begun(context.steadyMs(), attempt.initiator(),
                 new SpliceStep.Signing()).stfuSent().stfuReceived(attempt.initiator())));

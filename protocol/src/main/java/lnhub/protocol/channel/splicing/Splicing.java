@@ -83,10 +83,13 @@ public record Splicing(Normal state, Context context) {
         });
     }
 
-    /** @return empty unless it is the first commitment on a candidate, or has crossed our tx_abort */
+    /** @return empty unless it is the first commitment on a candidate, or has crossed our tx_abort or the lock */
     public Optional<Decision> received(CommitmentSigned message, Link link) {
-        if (!link.quiescence().isActive() || link.batch().isOpen()) {
+        if (link.batch().isOpen() || state.funded().splices().areAtRest() && !link.quiescence().isActive()) {
             return Optional.empty();
+        }
+        if (SpliceTlvs.fundingTxid(message).filter(state.funded().splices()::hasLostToTheLock).isPresent()) {
+            return Optional.of(Decision.none(link));
         }
         if (link.quiescence().step() instanceof SpliceStep.Aborting) {
             return SpliceTlvs.fundingTxid(message).filter(txid -> state.funded().commitments().funding(txid).isEmpty())
@@ -171,13 +174,14 @@ public record Splicing(Normal state, Context context) {
         return over ? Quiescing.resume(state, link, context) : Decision.none(link);
     }
 
-    /** What we have not signed is dropped, or the next connection would be quiescent for it again. */
+    /** What nobody can have signed is dropped. For any other candidate the next connection is quiescent again. */
     private Decision timeOut(Link link) {
         if (!link.quiescence().isActive()) {
             return Decision.none(link);
         }
         return Quiescing.overdue(state, link, context).map(why -> {
-            Decision dropped = SpliceAbort.forget(state, link, why);
+            boolean stays = state.funded().splices().incomplete().filter(last -> !last.canBeWithdrawn()).isPresent();
+            Decision dropped = stays ? Decision.none(link) : SpliceAbort.forget(state, link, why);
             return dropped.and(Disconnection.hangUp((Live) dropped.appliedTo(state), dropped.link(), why));
         }).orElseGet(() -> Quiescing.refuseWaiting(state, link, context));
     }

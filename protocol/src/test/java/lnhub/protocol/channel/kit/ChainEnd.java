@@ -285,7 +285,7 @@ public final class ChainEnd {
     }
 
     private void again(List<Bytes> transactions) {
-        if (fault != ChainFault.NEVER_AGAIN) {
+        if (fault != ChainFault.NEVER_AGAIN && !transactions.contains(Pair.FUNDING_TX)) {
             publish(transactions);
         }
     }

@@ -37,6 +37,13 @@ public enum ChainFault {
     FORGETS_LOSS,
     /** Once it has closed by force it publishes its commitment, but not the funding transaction that this spends. */
     FORGETS_FUNDING,
+    /** It does not hear that a reorganisation has removed a splice. */
+    DEAF_TO_UNDONE_SPLICE {
+        @Override
+        public Command heard(Command command) {
+            return command instanceof Command.FundingUnconfirmed ? new Command.Sign() : command;
+        }
+    },
     /** Its channel is not told that the operator was told no. */
     OPENS_ANYWAY;
 

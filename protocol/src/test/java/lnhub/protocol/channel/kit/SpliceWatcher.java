@@ -8,14 +8,14 @@ import lnhub.protocol.units.ShortChannelId;
 
 /** Tells a channel where the funding output that it watches is, and when that is gone, as the chain watcher does. */
 final class SpliceWatcher {
-    private final End end;
+    private final ChainEnd end;
     private final Ledgerbook book;
     private Optional<Effect.WatchFunding> watched = Optional.empty();
     private Optional<ShortChannelId> place = Optional.empty();
     /** Whether its next question is looked up anew, also if it is about the same output. */
     private boolean stale;
 
-    SpliceWatcher(End end, Ledgerbook book) {
+    SpliceWatcher(ChainEnd end, Ledgerbook book) {
         this.end = end;
         this.book = book;
     }
@@ -48,9 +48,10 @@ final class SpliceWatcher {
 
     void connected() {
         if (place.isEmpty()) {
-            place = watched.flatMap(watch -> mined(watch)
-                    .map(mined -> ShortChannelId.of(mined.height(), 1, watch.funding().index())));
-            place.ifPresent(found -> end.tell(new Command.FundingDeep(found)));
+            place = watched.flatMap(watch -> watch.place().filter(opened -> opened.blockHeight() <= TestNode.HEIGHT)
+                    .or(() -> mined(watch).map(Ledgerbook.Mined::height)
+                            .map(height -> ShortChannelId.of(height, 1, watch.funding().index()))));
+            place.ifPresent(found -> end.end.tell(new Command.FundingDeep(found)));
         }
     }
 
@@ -63,7 +64,7 @@ final class SpliceWatcher {
     private void tellGone() {
         place = Optional.empty();
         stale = true;
-        end.tell(new Command.FundingUnconfirmed());
+        end.end.tell(end.fault.heard(new Command.FundingUnconfirmed()));
     }
 
     private Optional<Ledgerbook.Mined> mined(Effect.WatchFunding watch) {

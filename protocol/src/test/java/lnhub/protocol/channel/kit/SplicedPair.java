@@ -50,6 +50,9 @@ public final class SplicedPair {
     public final List<OutPoint> fundings = new ArrayList<>();
     /** Each splice transaction that an end has published, by its txid. */
     public final Map<Bytes32, Bytes> published = new LinkedHashMap<>();
+    /** The funding output that each splice spends, and who has begun it. */
+    public final Map<Bytes32, OutPoint> parents = new HashMap<>();
+    public final Map<Bytes32, Side> initiators = new HashMap<>();
     private final Map<Bytes32, Bytes> prevTxs = new HashMap<>();
 
     /** One end, and what its node does for splices. */
@@ -68,7 +71,7 @@ public final class SplicedPair {
         private Side(ChainEnd chain) {
             this.chain = chain;
             this.end = chain.end;
-            chain.spliceWatcher = Optional.of(new SpliceWatcher(end, book()));
+            chain.spliceWatcher = Optional.of(new SpliceWatcher(chain, book()));
             chain.payee = deliver -> pair.hold ? Optional.empty()
                     : pair.preimage(deliver.paymentHash()).map(Settlement.Fulfilled::new);
             chain.listener = this::hear;
@@ -80,6 +83,10 @@ public final class SplicedPair {
                 case Effect.Answer answer -> answers.add(answer.outcome());
                 case Effect.PrepareSplice(SharedTransaction splice) -> {
                     preparing = Optional.of(splice);
+                    parents.put(splice.sharedOutPoint().txid(), splice.inputsOf(Owner.SHARED).getFirst().outPoint());
+                    if (splice.inputsOf(Owner.REMOTE).isEmpty() && splice.outputsOf(Owner.REMOTE).isEmpty()) {
+                        initiators.put(splice.sharedOutPoint().txid(), this);
+                    }
                     if (!fundings.contains(splice.sharedOutPoint())) {
                         fundings.add(splice.sharedOutPoint());
                         book().funding(splice.sharedOutPoint(), splice.outputSat(Owner.SHARED));
