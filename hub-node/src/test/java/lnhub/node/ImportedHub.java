@@ -16,6 +16,8 @@ import lnhub.node.command.Hub;
 import lnhub.node.sandbox.processes.FreePort;
 import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.node.sandbox.processes.LocalCluster;
+import lnhub.ops.hubrpc.MetricsRequest;
+import lnhub.protocol.crypto.PublicKey;
 
 /** The hub that takes an lnd's place: its data folders, its processes, and the commands that its operator types. */
 final class ImportedHub implements AutoCloseable {
@@ -152,6 +154,30 @@ final class ImportedHub implements AutoCloseable {
         }
     }
 
+    /** SIGKILL to this process. The others go on. */
+    void kill(NodeFile process) throws IOException, InterruptedException {
+        int index = running.indexOf(process);
+        running.remove(index);
+        processes.remove(index).kill();
+    }
+
+    /** Starts a process again that was killed. */
+    void restart(NodeFile killed) throws IOException, InterruptedException {
+        processes.add(HubProcess.start(Hub.class, killed.folder().resolve("node.conf"), killed.folder(),
+                NodeProcess.SMALL));
+        running.add(processes.getLast().await());
+    }
+
+    /** The process that hosts the channels with this peer. */
+    Optional<NodeFile> host(PublicKey peer) {
+        return running.stream().filter(process -> {
+            try (var client = process.client()) {
+                return client.hub().metrics(MetricsRequest.getDefaultInstance()).getText().lines()
+                        .anyMatch(line -> line.startsWith("hub_channel_active{") && line.contains(peer.toHex()));
+            }
+        }).findFirst();
+    }
+
     List<NodeFile> running() {
         return List.copyOf(running);
     }
@@ -169,7 +195,7 @@ final class ImportedHub implements AutoCloseable {
     // --- the API ---
 
     Cli.Result tell(String line) {
-        return Cli.run(running.getFirst().grpc(), folder(), line);
+        return Cli.run(running.getFirst().grpc(), running.getFirst().folder(), line);
     }
 
     /** A command that must succeed. */

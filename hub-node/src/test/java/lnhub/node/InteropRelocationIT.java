@@ -2,6 +2,7 @@ package lnhub.node;
 
 import static lnhub.node.ImportNetwork.requirePaid;
 import static lnhub.node.InteropNetwork.await;
+import static lnhub.node.PaymentFlow.pays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,9 +13,9 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import lnhub.ops.hubrpc.Member;
 import lnhub.ops.hubrpc.MembersRequest;
-import lnhub.ops.hubrpc.MetricsRequest;
 import lnhub.ops.lnrpc.CommitmentType;
 import lnhub.protocol.crypto.PublicKey;
 import org.junit.jupiter.api.AfterEach;
@@ -117,10 +118,6 @@ class InteropRelocationIT {
         return taken;
     }
 
-    private static boolean pays(PeerProcess payer, PeerProcess payee) {
-        return payer.outcome(payer.api().pay(payee.api().invoice(AMOUNT_MSAT))) == Purse.PaymentState.SUCCEEDED;
-    }
-
     private boolean isActive(PeerProcess peer) {
         return hub.channel(fundings.get(peer)).path("active").asBoolean()
                 && peer.api().channel(hubId(), fundings.get(peer)).filter(LivePeer.PeerChannel::usable).isPresent();
@@ -143,11 +140,8 @@ class InteropRelocationIT {
         return fundings.keySet().stream().filter(peer -> hosts(process, peer)).count();
     }
 
-    private static boolean hosts(NodeFile process, PeerProcess peer) {
-        try (var client = process.client()) {
-            return client.hub().metrics(MetricsRequest.getDefaultInstance()).getText().lines()
-                    .anyMatch(line -> line.startsWith("hub_channel_active{") && line.contains(peer.nodeId().toHex()));
-        }
+    private boolean hosts(NodeFile process, PeerProcess peer) {
+        return hub.host(peer.nodeId()).equals(Optional.of(process));
     }
 
     private static long connectionsOf(NodeFile process) {

@@ -2,6 +2,7 @@ package lnhub.actors.funding;
 
 import akka.actor.typed.RecipientRef;
 import akka.actor.typed.javadsl.AskPattern;
+import akka.pattern.Patterns;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +48,8 @@ public final class SpliceCalls implements SpliceApi {
     /** Beyond the 60 seconds after which a channel gives a splice up. */
     private static final Duration SIGNED_WITHIN = Duration.ofSeconds(75);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
+    private static final Duration RECONNECTED_WITHIN = Duration.ofSeconds(3);
+    private static final int ATTEMPTS = 5;
 
     private final ApiServices services;
     private final SpliceInputs wallet;
@@ -148,10 +151,7 @@ public final class SpliceCalls implements SpliceApi {
 
     private CompletionStage<Result> ask(ChannelRef ref, SpliceRequest request, Order order, Errand<?> errand) {
         RecipientRef<ChannelCommand> channel = services.channels().entities().apply(ref);
-        CompletionStage<Effect.Outcome> outcome = errand.isGivenUp()
-                ? CompletableFuture.completedStage(new Effect.Outcome.Refused(Errand.GIVEN_UP))
-                : AskPattern.ask(channel, replyTo -> new ChannelCommand.Ask(new Command.Splice(request), replyTo),
-                        SIGNED_WITHIN, services.system().scheduler());
+        CompletionStage<Effect.Outcome> outcome = outcome(channel, request, errand, 1);
         return outcome.exceptionally(_ -> new Effect.Outcome.Uncertain("")).thenCompose(told -> switch (told) {
             case Effect.Outcome.FundingPublished(OutPoint candidate) -> state(channel).thenApply(state ->
                     receipt(state, candidate).map(SpliceCalls::result).orElseThrow(() -> undecided(order)))
@@ -163,6 +163,24 @@ public final class SpliceCalls implements SpliceApi {
                         throw Refusals.precondition(why);
                     });
             default -> throw undecided(order);
+        });
+    }
+
+    /** Core Lightning disconnects when our stfu crosses an update of its own, which a busy channel makes likely. */
+    private CompletionStage<Effect.Outcome> outcome(RecipientRef<ChannelCommand> channel, SpliceRequest request,
+            Errand<?> errand, int attempt) {
+        if (errand.isGivenUp()) {
+            return CompletableFuture.completedStage(new Effect.Outcome.Refused(Errand.GIVEN_UP));
+        }
+        CompletionStage<Effect.Outcome> asked = AskPattern.ask(channel,
+                replyTo -> new ChannelCommand.Ask(new Command.Splice(request), replyTo), SIGNED_WITHIN,
+                services.system().scheduler());
+        return asked.thenCompose(told -> {
+            boolean again = attempt < ATTEMPTS && told instanceof Effect.Outcome.Refused(String why)
+                    && (why.equals(SpliceRequest.INTERRUPTED)
+                            || attempt > 1 && why.equals(SpliceRequest.NOT_CONNECTED));
+            return !again ? asked : Patterns.after(RECONNECTED_WITHIN, services.system(),
+                    () -> outcome(channel, request, errand, attempt + 1));
         });
     }
 

@@ -47,7 +47,9 @@ class TransitionsTest {
         live();
         onChain();
         assertThat(events.keySet()).as("a sample of every event: a new one needs one here")
-                .containsExactlyInAnyOrder(Event.class.getPermittedSubclasses());
+                .containsExactlyInAnyOrderElementsOf(Stream.of(Event.class.getPermittedSubclasses())
+                        .filter(type -> type != Event.OfSplice.class).toList());
+        // A splice's events leave each state as it is: they change what it holds, see SpliceTransitions.
         explore();
         assertThat(table(Files.readString(SOURCE))).isEqualTo(transitions);
     }

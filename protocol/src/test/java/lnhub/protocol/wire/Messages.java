@@ -33,7 +33,7 @@ final class Messages {
     private static Arbitrary<Message> any(Arbitrary<TlvStream> tlvs, Arbitrary<Bytes> extra) {
         return Arbitraries.oneOf(List.of(
                 setup(tlvs), opening(tlvs), updates(tlvs), commitments(tlvs), closing(tlvs), announcements(extra),
-                queries(tlvs)));
+                queries(tlvs), splicing(tlvs)));
     }
 
     private static Arbitrary<Message> setup(Arbitrary<TlvStream> tlvs) {
@@ -97,6 +97,27 @@ final class Messages {
                         .as(ClosingComplete::new),
                 Combinators.combine(bytes32(), bytes(0, 83), bytes(0, 83), sat(), u32(), signatures)
                         .as(ClosingSig::new)));
+    }
+
+    private static Arbitrary<Message> splicing(Arbitrary<TlvStream> tlvs) {
+        Arbitrary<Long> contribution = Arbitraries.longs().between(-ChannelCodec.MAX_SAT, ChannelCodec.MAX_SAT);
+        Arbitrary<Integer> feerate = Arbitraries.integers().greaterOrEqual(0);
+        return Arbitraries.oneOf(List.of(
+                Combinators.combine(bytes32(), Arbitraries.of(true, false), tlvs).as(Stfu::new),
+                Combinators.combine(bytes32(), contribution, feerate, u32(), point(), tlvs).as(SpliceInit::new),
+                Combinators.combine(bytes32(), contribution, point(), tlvs).as(SpliceAck::new),
+                Combinators.combine(bytes32(), bytes32(), tlvs).as(SpliceLocked::new),
+                Combinators.combine(bytes32(), u16(), tlvs).as(StartBatch::new),
+                Combinators.combine(bytes32(), u64(), bytes(0, 300), u32(), u32(), tlvs).as(TxAddInput::new),
+                Combinators.combine(bytes32(), u64(), sat(), bytes(0, 40), tlvs).as(TxAddOutput::new),
+                Combinators.combine(bytes32(), u64(), tlvs).as(TxRemoveInput::new),
+                Combinators.combine(bytes32(), u64(), tlvs).as(TxRemoveOutput::new),
+                Combinators.combine(bytes32(), tlvs).as(TxComplete::new),
+                Combinators.combine(bytes32(), bytes32(), bytes(0, 120).list().ofMaxSize(4), tlvs)
+                        .as(TxSignatures::new),
+                Combinators.combine(bytes32(), u32(), feerate, tlvs).as(TxInitRbf::new),
+                Combinators.combine(bytes32(), tlvs).as(TxAckRbf::new),
+                Combinators.combine(bytes32(), bytes(0, 100), tlvs).as(TxAbort::new)));
     }
 
     private static Arbitrary<Message> announcements(Arbitrary<Bytes> extra) {

@@ -10,4 +10,7 @@ import lnhub.protocol.units.Bytes32;
  * @param replaces whether it is to replace the pending splice (RBF)
  */
 public record SpliceRequest(Bytes32 name, boolean replaces, int feeratePerKw, Contribution contribution) {
+    /** Refusals after which the same request may succeed a moment later. */
+    public static final String INTERRUPTED = "the connection to the peer ended before the splice was negotiated";
+    public static final String NOT_CONNECTED = "the peer is not connected";
 }

@@ -29,6 +29,8 @@ public final class Quiescing {
     private static final long TIMEOUT_MS = 60_000;
     /** So many blocks before an HTLC would close the channel, it is given the time to be removed. */
     private static final int SPARE_BLOCKS = 3;
+    /** A busy peer may never be without updates until it has our stfu. */
+    private static final long PEER_SETTLES_MS = 1_000;
 
     private Quiescing() {
     }
@@ -74,12 +76,16 @@ public final class Quiescing {
                 new Effect.Outcome.Refused("the peer has paused the channel at the same time: try again")));
     }
 
-    /** Our stfu, once no update of ours is pending. An answer waits for the peer's too: it proposes right after it. */
-    public static Decision sendIfDue(Normal state, Link link) {
+    /**
+     * Our stfu, once no update of ours is pending. An answer waits for the peer's too: it proposes right after it. So
+     * does a request, for a while: Core Lightning disconnects at an stfu from a peer that still owes it a signature.
+     */
+    public static Decision sendIfDue(Normal state, Link link, Context context) {
         Quiescence ours = link.quiescence();
         Commitments commitments = state.funded().commitments();
-        boolean wanted = ours.received() ? !hasPeerUpdates(commitments, link)
-                : ours.step() instanceof SpliceStep.Requested;
+        boolean settled = !hasPeerUpdates(commitments, link);
+        boolean wanted = ours.received() ? settled : ours.step() instanceof SpliceStep.Requested
+                && (settled || ours.lastedMs(context.steadyMs()) >= PEER_SETTLES_MS);
         return ours.sent() || !wanted || hasOwnUpdates(commitments, link) ? Decision.none(link)
                 : Decision.of(link.with(ours.stfuSent()),
                         new Effect.Send(new Stfu(commitments.params().channelId(), ours.initiator(), TlvStream.EMPTY)));

@@ -72,7 +72,7 @@ record SpliceNegotiation(Normal state, Context context) {
             return Optional.of("that request was carried out a moment ago: repeat it to get its result");
         }
         if (!link.isUp()) {
-            return Optional.of("the peer is not connected");
+            return Optional.of(SpliceRequest.NOT_CONNECTED);
         }
         if (!link.has(Features.SPLICE) || !link.has(Features.QUIESCE)) {
             return Optional.of("the peer cannot splice: option_splice was not negotiated on this connection");

@@ -157,7 +157,7 @@ public record Splicing(Normal state, Context context) {
     }
 
     private Decision quiesce(Link link) {
-        return Quiescing.sendIfDue(state, link);
+        return Quiescing.sendIfDue(state, link, context);
     }
 
     private Decision propose(Link link) {

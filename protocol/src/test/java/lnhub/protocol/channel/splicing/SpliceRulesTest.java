@@ -1,0 +1,191 @@
+package lnhub.protocol.channel.splicing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.candidates.PendingSplice;
+import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.kit.Expect;
+import lnhub.protocol.channel.kit.Records;
+import lnhub.protocol.channel.kit.SplicedPair;
+import lnhub.protocol.channel.kit.TestNode;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.MessageCodec;
+import lnhub.protocol.wire.SpliceInit;
+import lnhub.protocol.wire.SpliceLocked;
+import lnhub.protocol.wire.Stfu;
+import lnhub.protocol.wire.TlvStream;
+import lnhub.protocol.wire.TxInitRbf;
+import lnhub.protocol.wire.UpdateAddHtlc;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Which splices are refused, by the side that asks and by its peer. */
+class SpliceRulesTest {
+    private static Arguments row(String cause, Consumer<SplicedPair> steps) {
+        return Arguments.of(cause, steps);
+    }
+
+    private static void splice(SplicedPair channel) {
+        channel.alice.spliceOut(100_000);
+        channel.exchange();
+    }
+
+    static Stream<Arguments> ownRequests() {
+        return Stream.of(
+                row("more than our balance", channel -> channel.alice.spliceOut(5_000_000)),
+                row("the channel reserve with the commitment's fee needs",
+                        channel -> channel.alice.spliceOut(4_900_000)),
+                row("may have 20000 to 1000000000 sat", channel -> channel.alice.spliceIn(990_000_001)),
+                row("below the dust limit", channel -> channel.alice.spliceOut(300)),
+                row("too low for the mempool", channel -> channel.alice.ask(false, 100, channel.alice.in(1, 100))),
+                row("must pay the 6-block feerate", channel -> {
+                    channel.alice.end.node.feeratePerKw = 50_000;
+                    channel.alice.ask(false, 40_000, channel.alice.in(100_000, 40_000));
+                }),
+                row("the peer is not connected", channel -> {
+                    channel.pair.disconnect();
+                    channel.alice.spliceOut(100_000);
+                }),
+                row("the peer cannot splice", channel -> {
+                    channel.pair.features = TestNode.FEATURES;
+                    channel.reconnect();
+                    channel.alice.spliceOut(100_000);
+                }),
+                row("the channel is closing", channel -> {
+                    channel.alice.chain.tell(new Command.Close());
+                    channel.alice.spliceOut(100_000);
+                }),
+                row("no splice is pending", channel -> channel.alice.ask(true, 2_000, channel.alice.in(1, 2_000))),
+                row("the next must wait", channel -> {
+                    splice(channel);
+                    channel.alice.spliceOut(50_000);
+                }),
+                row("it takes 1250 sat/kw (5 sat/vB)", channel -> {
+                    splice(channel);
+                    channel.alice.ask(true, 1_249, SplicePlan.replacing(channel.alice.funded(), List.of(), 1_249));
+                }),
+                row("only the side that began", channel -> {
+                    channel.bob.spliceOut(100_000);
+                    channel.exchange();
+                    channel.alice.bump();
+                }),
+                row("the splice has confirmed", channel -> {
+                    splice(channel);
+                    channel.mine(1);
+                    channel.alice.bump();
+                }),
+                row("has 10 candidates already", channel -> {
+                    splice(channel);
+                    for (int candidates = 1; candidates <= PendingSplice.MAX_CANDIDATES; candidates++) {
+                        channel.alice.bump();
+                        channel.exchange();
+                    }
+                }),
+                row("close it when the splice is locked", channel -> {
+                    splice(channel);
+                    channel.alice.chain.tell(new Command.Close());
+                }));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("ownRequests")
+    void aRequestIsRefusedWithItsCauseAndWithoutAPause(String cause, Consumer<SplicedPair> steps) {
+        SplicedPair channel = new SplicedPair();
+
+        steps.accept(channel);
+
+        assertThat(channel.alice.refusal()).contains(cause);
+        assertThat(channel.alice.end.entity.link.quiescence().isActive()).isFalse();
+    }
+
+    @Test
+    void aChannelWithoutAnchorsIsNotSpliced() {
+        SplicedPair channel = new SplicedPair(CommitmentFormat.STATIC_REMOTE_KEY);
+
+        channel.alice.spliceOut(100_000);
+
+        assertThat(channel.alice.refusal()).contains("only channels with anchors");
+    }
+
+    @Test
+    void aZeroConfChannelLocksOnlyAtDepthAndTakesNoReplacement() {
+        SplicedPair channel = new SplicedPair();
+        for (SplicedPair.Side side : channel.sides()) {
+            ChannelParams params = side.funded().params();
+            params = Records.with(Records.with(params, "minimumDepth", 0), "zeroConf", true);
+            side.end.entity.state = new Normal(side.funded().with(Records.with(side.end.commitments(), "params",
+                    params)));
+        }
+        splice(channel);
+
+        channel.alice.bump();
+        assertThat(channel.alice.refusal()).contains("zero-conf channel cannot be replaced");
+        Bytes32 id = channel.bob.funded().params().channelId();
+        channel.alice.end.wire.add(MessageCodec.encode(new Stfu(id, true, TlvStream.EMPTY)));
+        channel.deliver(channel.alice);
+        Expect.warns(channel.bob.end, new TxInitRbf(id, 0, 5_000, TlvStream.EMPTY), "zero-conf");
+
+        channel.reconnect();
+        channel.mine(2);
+        assertThat(channel.bob.end.sent(SpliceLocked.class)).isEmpty();
+        channel.mine(1);
+        assertThat(channel.bob.end.sent(SpliceLocked.class)).hasSize(1);
+    }
+
+    static Stream<Arguments> peersProposals() {
+        return Stream.of(Arguments.of("too low for the mempool", "feeratePerKw", 100),
+                Arguments.of("is ahead of block", "lockTime", TestNode.HEIGHT + 3L),
+                Arguments.of("exactly one funding output", "contributionSat", -1L));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("peersProposals")
+    void thePeersSpliceIsAborted(String cause, String field, Object value) {
+        SplicedPair channel = new SplicedPair();
+        channel.alice.spliceOut(100_000);
+        SpliceInit init = channel.exchangeUntil(channel.alice, SpliceInit.class);
+        channel.alice.end.wire.clear();
+
+        channel.bob.end.receive(Records.with(init, field, value));
+        channel.exchange();
+
+        assertThat(channel.alice.refusal()).contains("the peer has aborted the splice", cause);
+        assertThat(channel.sides()).allMatch(side -> side.funded().splices().pending().isEmpty());
+        Expect.healthy(channel.pair);
+    }
+
+    /** Bob is shown a channel in which Alice has less than she thinks. */
+    @Test
+    void aPeerMustKeepItsReserve() {
+        SplicedPair channel = new SplicedPair();
+        Commitments known = channel.bob.end.commitments();
+        channel.bob.end.entity.state = new Normal(channel.bob.funded().with(Records.with(
+                Records.with(known, "remoteMsat", 150_000_000L), "localMsat", 9_850_000_000L)));
+
+        splice(channel);
+
+        assertThat(channel.alice.refusal()).contains("its channel reserve needs");
+    }
+
+    @Test
+    void anHtlcMustBeAffordableOnEveryCandidate() {
+        SplicedPair channel = new SplicedPair();
+        channel.bob.spliceOut(4_000_000);
+        channel.exchange();
+
+        channel.pair.pay(channel.bob.end, 1, 1_000_000_000);
+        assertThat(channel.bob.end.sent(UpdateAddHtlc.class)).isEmpty();
+        channel.pair.payUnchecked(channel.bob.end, 2, 1_000_000_000);
+
+        Expect.warns(channel.alice.end, channel.bob.end.sent(UpdateAddHtlc.class).getLast(), "cannot afford");
+    }
+}
