@@ -1,5 +1,7 @@
 package lnhub.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,7 +19,7 @@ final class PaymentFlow implements AutoCloseable {
     PaymentFlow(PeerProcess one, PeerProcess other) {
         running = CompletableFuture.runAsync(() -> {
             while (!closed) {
-                paid.addAndGet((pays(one, other) ? 1 : 0) + (pays(other, one) ? 1 : 0));
+                paid.addAndGet((tries(one, other) ? 1 : 0) + (tries(other, one) ? 1 : 0));
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
         }, Thread.ofPlatform().daemon()::start);
@@ -25,6 +27,18 @@ final class PaymentFlow implements AutoCloseable {
 
     static boolean pays(PeerProcess payer, PeerProcess payee) {
         return payer.outcome(payer.api().pay(payee.api().invoice(AMOUNT_MSAT))) == Purse.PaymentState.SUCCEEDED;
+    }
+
+    /** Core Lightning refuses to send where the first hop has changed since it has found the route. */
+    private static boolean tries(PeerProcess payer, PeerProcess payee) {
+        String invoice = payee.api().invoice(AMOUNT_MSAT);
+        String payment;
+        try {
+            payment = payer.api().pay(invoice);
+        } catch (AssertionError refused) {
+            return false;
+        }
+        return payer.outcome(payment) == Purse.PaymentState.SUCCEEDED;
     }
 
     int paid() {
@@ -35,7 +49,7 @@ final class PaymentFlow implements AutoCloseable {
     void awaitMore() {
         int before = paid();
         Await.until("payments to go through", () -> {
-            running.getNow(null);
+            assertThat(running).as("the payments").isNotDone();
             return paid() >= before + 4;
         });
     }

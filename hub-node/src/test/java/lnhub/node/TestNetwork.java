@@ -164,6 +164,11 @@ final class TestNetwork implements AutoCloseable {
         mine(coins, address);
     }
 
+    /** For what only a real bitcoind can be asked. The caller closes it. */
+    LiveChain bitcoind() throws IOException {
+        return new LiveChain(miner.rpcUrl(), Files.readString(miner.cookieFile()).strip());
+    }
+
     /** Hands over a transaction, which must be accepted. */
     void publish(Bytes transaction) {
         Published answer = Await.get(chain.publish(transaction));

@@ -1,11 +1,11 @@
 package lnhub.actors.channel;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Wallet;
 import lnhub.protocol.channel.ChannelState;
@@ -88,8 +88,9 @@ final class SpliceEffects {
     void stateChanged(ChannelState before, ChannelState after) {
         if (before instanceof Live was && was.funded().splices().pending().isPresent()) {
             int height = services.chain().view().height();
-            List<OutPoint> free = new ArrayList<>(SpliceLeases.inUse(before, height));
-            free.removeAll(SpliceLeases.inUse(after, height));
+            List<OutPoint> free = was.funded().splices().attempts().stream()
+                    .flatMap(attempt -> attempt.walletInputs().stream()).distinct()
+                    .filter(Predicate.not(SpliceLeases.inUse(after, height)::contains)).toList();
             if (!free.isEmpty()) {
                 services.chain().wallet().endLease(SpliceLeases.name(ref), free);
             }

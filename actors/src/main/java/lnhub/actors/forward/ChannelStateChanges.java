@@ -36,6 +36,7 @@ public final class ChannelStateChanges {
     public void tell(ChannelRef ref, Optional<ChannelState> before, ChannelState after, long revision) {
         boolean routine = before.isPresent() && before.get() instanceof Normal was && after instanceof Normal is
                 && was.funded().shortChannelId().equals(is.funded().shortChannelId())
+                && was.funded().splices().equals(is.funded().splices())
                 && was.funded().localShutdown().isPresent() == is.funded().localShutdown().isPresent()
                 && was.funded().remoteShutdown().isPresent() == is.funded().remoteShutdown().isPresent();
         if (!routine) {

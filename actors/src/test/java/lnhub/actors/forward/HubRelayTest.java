@@ -7,15 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import lnhub.actors.rpc.TestStates;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.Relay.Choice;
+import lnhub.protocol.channel.candidates.FormerFunding;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Stage;
+import lnhub.protocol.channel.kit.SplicedPair;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
@@ -58,6 +61,24 @@ class HubRelayTest {
         Relay ofNode = new HoldingRelay(new NotingRelay(relay, channels.forwards()), () -> false, () -> false);
 
         assertThat(ofNode.from(TestStates.ref(1)).minimumBlocksLeft()).isEqualTo(6);
+    }
+
+    @Test
+    void theIdFromBeforeASpliceForwardsUntilItsLastBlock() {
+        SplicedPair spliced = new SplicedPair();
+        spliced.alice.spliceOut(100_000);
+        spliced.exchange();
+        spliced.mine(3);
+        channels.update(spliced.alice.end.ref, spliced.alice.end.state(), true, 1);
+        FormerFunding former = spliced.alice.funded().splices().former().getFirst();
+        IntFunction<Choice> at = height -> relay.choose(new Htlc.Received(0, OUT_MSAT, TestStates.bytes32(7),
+                height + 140, Bytes.EMPTY, Stage.IRREVOCABLE, Optional.empty(), Optional.empty(), Optional.empty(), 0,
+                Optional.empty()), new HopPayload.Forward(former.shortChannelId(), OUT_MSAT, height + 100), List.of(),
+                height);
+
+        assertThat(at.apply(former.forwardsUntil())).isEqualTo(new Choice.Via(spliced.alice.end.ref));
+        assertThat(at.apply(former.forwardsUntil() + 1))
+                .isEqualTo(new Choice.Decline(new FailureMessage.UnknownNextPeer()));
     }
 
     private static RelayPolicy fee(long baseMsat) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -76,6 +77,28 @@ class RevokedHtlcsTest {
             storeAll(revoked, CHANNEL, chunks(1, 1));
             assertThat(Sql.query(tables, "SELECT xmin FROM revoked_htlcs", row -> row.getString(1))).hasSize(1)
                     .isNotEqualTo(first);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void aSplicePrunesWhatNoLaterCommitmentHas(Dialect dialect) throws SQLException {
+        try (HikariDataSource tables = tables(dialect)) {
+            RevokedHtlcs revoked = new RevokedHtlcs(tables);
+            List<List<RevokedHtlc>> chunks = List.of(List.of(htlc(1, 1, 3), htlc(2, 2, 9)),
+                    List.of(htlc(3, 2, 10), htlc(4, 3, 4)), List.of(htlc(5, 11, 12)));
+            storeAll(revoked, CHANNEL, chunks);
+            storeAll(revoked, OTHER, chunks);
+
+            OptionalLong next = OptionalLong.of(0);
+            while (next.isPresent()) {
+                next = revoked.prune(CHANNEL, 10, next.getAsLong(), 1);
+            }
+
+            assertThat(revoked.load(CHANNEL, 3)).containsExactly(htlc(3, 2, 10));
+            assertThat(revoked.load(CHANNEL, 11)).containsExactly(htlc(5, 11, 12));
+            assertThat(revoked.load(OTHER, 3)).hasSize(4);
+            assertThat(rows(tables, "revoked_htlcs")).isEqualTo(5);
         }
     }
 

@@ -88,7 +88,7 @@ public record Funded(Commitments commitments, Debts debts, boolean remoteReady, 
     }
 
     Funded shown() {
-        return with(commitments.withoutOnions()).with(debts.shown());
+        return with(commitments.withoutOnions()).with(debts.shown()).with(splices.shown());
     }
 
     /** The peer's HTLCs that pay this node, and that their invoice has not answered. */

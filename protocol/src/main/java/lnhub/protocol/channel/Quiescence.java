@@ -30,6 +30,11 @@ public record Quiescence(OptionalLong sinceMs, boolean initiator, boolean sent, 
         return sinceMs.isPresent();
     }
 
+    /** Whether nothing of a pause is left to do. */
+    public boolean isAtRest() {
+        return !isActive() && step instanceof SpliceStep.None;
+    }
+
     public long lastedMs(long steadyMs) {
         return steadyMs - sinceMs.orElse(steadyMs);
     }

@@ -13,7 +13,7 @@ public sealed interface SpliceStep {
             case Requested(SpliceRequest request) -> Optional.of(request);
             case Proposed proposed -> Optional.of(proposed.request());
             case Building building -> building.request();
-            case None _, Signing _, Aborting _, Over _ -> Optional.empty();
+            case None _, Signing _, Aborting _, Over _, Resumed _ -> Optional.empty();
         };
     }
 
@@ -44,5 +44,9 @@ public sealed interface SpliceStep {
 
     /** Updates may flow again: what has waited is proposed next. */
     record Over() implements SpliceStep {
+    }
+
+    /** The pause is over, and HTLCs of ours with lower ids than this were waiting for the peer during it. */
+    record Resumed(long atMs, long nextOfferedId) implements SpliceStep {
     }
 }

@@ -70,6 +70,10 @@ public record SpliceAttempt(Funding funding, Stage stage, boolean initiator, boo
         return with(Stage.COMPLETE, transaction, witnesses, signed.or(() -> raw));
     }
 
+    SpliceAttempt shown() {
+        return with(stage, transaction, List.of(), Optional.empty());
+    }
+
     /** Without what only serves to finish, repeat, replace or publish it. */
     SpliceAttempt superseded() {
         return with(stage, Optional.empty(), List.of(), Optional.empty());

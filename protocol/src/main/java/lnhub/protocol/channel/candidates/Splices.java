@@ -3,6 +3,7 @@ package lnhub.protocol.channel.candidates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 
@@ -72,6 +73,13 @@ public record Splices(Optional<PendingSplice> pending, List<FormerFunding> forme
     public Splices receipted(SpliceAttempt done) {
         return done.request().equals(Bytes32.ZEROES) || done.stage() == SpliceAttempt.Stage.COMPLETE ? this
                 : new Splices(pending, former, appended(receipts, Receipt.of(done), MAX_RECEIPTS, 0), obsoleteBelow);
+    }
+
+    /** To be shown only: without what a peer can make large. */
+    public Splices shown() {
+        return pending.isEmpty() ? this : with(pending.map(splice -> splice
+                .withAttempts(splice.attempts().stream().map(SpliceAttempt::shown).toList())
+                .withRetired(splice.retired().stream().map(Funding::shown).toList())));
     }
 
     public Splices pruned() {

@@ -3,6 +3,7 @@ package lnhub.protocol.channel.commitment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.CommitmentHtlc;
@@ -266,7 +267,8 @@ public record Commitments(ChannelParams params, List<Funding> fundings, long loc
         return with(localMsat, remoteMsat, feeratePerKw, fees,
                 offered.map(htlc -> htlc.at(htlc.stage(), htlc.removal().map(Htlc.Removal::withoutOnion))),
                 received.map(Htlc.Received::withoutOnions), nextOfferedId, nextReceivedId)
-                .with(fundings, localNumber, remote, List.of(), commitmentSentLast);
+                .with(Stream.concat(Stream.of(funding()), fundings.stream().skip(1).map(Funding::shown)).toList(),
+                        localNumber, remote, List.of(), commitmentSentLast);
     }
 
     private Commitments with(List<Funding> fundings, long localNumber, Remote remote, List<Update> unacked,

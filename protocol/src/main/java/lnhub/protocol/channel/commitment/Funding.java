@@ -80,6 +80,11 @@ public record Funding(FundingOutput output, Optional<Bytes> transaction, Optiona
         return new Funding(output, signature, htlcSignatures);
     }
 
+    /** To be shown only: the signatures of HTLCs take up to 62 kB for each candidate of a splice. */
+    public Funding shown() {
+        return signed(signature, List.of());
+    }
+
     public Bytes32 txid() {
         return output.outPoint().txid();
     }

@@ -17,6 +17,7 @@ import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.HtlcTable;
 import lnhub.protocol.channel.commitment.Stage;
+import lnhub.protocol.channel.forwarding.Disconnection;
 import lnhub.protocol.channel.forwarding.Forwarding;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.wire.Features;
@@ -31,6 +32,7 @@ public final class Quiescing {
     private static final int SPARE_BLOCKS = 3;
     /** A busy peer may never be without updates until it has our stfu. */
     private static final long PEER_SETTLES_MS = 1_000;
+    private static final long ANSWERED_WITHIN_MS = 10_000;
 
     private Quiescing() {
     }
@@ -118,10 +120,31 @@ public final class Quiescing {
 
     /** The pause is over: outcomes that were recorded meanwhile go first, then the offers that have waited. */
     public static Decision resume(Normal state, Link link, Context context) {
-        DecisionDraft draft = new DecisionDraft(link.with(Quiescence.NONE));
+        long nextId = state.funded().commitments().nextOfferedId();
+        DecisionDraft draft = new DecisionDraft(link.with(!hasUnanswered(state, nextId) ? Quiescence.NONE
+                : Quiescence.NONE.at(new SpliceStep.Resumed(context.steadyMs(), nextId))));
         Forwarding.proposeRecorded(state, draft);
         Forwarding.requestSign(state.funded().commitments(), draft);
         return offer(link.quiescence().waiting(), state, draft.decision(), context);
+    }
+
+    private static boolean hasUnanswered(Normal state, long belowId) {
+        return state.funded().commitments().offered().htlcs().stream()
+                .anyMatch(htlc -> htlc.id() < belowId && htlc.removal().isEmpty());
+    }
+
+    /**
+     * Core Lightning 26.06 loses the outcomes of HTLCs that it learns during a pause, until the next connection. Such
+     * an HTLC would close the channel at its expiry, so the connection is made anew, once.
+     */
+    public static Decision reconnectIfUnanswered(Normal state, Link link, Context context) {
+        if (!(link.quiescence().step() instanceof SpliceStep.Resumed(long atMs, long nextOfferedId))
+                || context.steadyMs() - atMs < ANSWERED_WITHIN_MS) {
+            return Decision.none(link);
+        }
+        return hasUnanswered(state, nextOfferedId)
+                ? Disconnection.hangUp(state, link, "an HTLC has had no answer since the channel was quiescent")
+                : Decision.none(link.with(Quiescence.NONE));
     }
 
     private static Decision offer(List<Offer> offers, Normal state, Decision first, Context context) {

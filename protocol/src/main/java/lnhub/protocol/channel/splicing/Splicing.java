@@ -114,7 +114,7 @@ public record Splicing(Normal state, Context context) {
     /** That decision, and what it makes possible or necessary. A channel that does not splice pays two comparisons. */
     public static Decision after(ChannelState before, Command command, Decision decision, Context context) {
         if (!(before instanceof Normal open)
-                || open.funded().splices().areAtRest() && !decision.link().quiescence().isActive()) {
+                || open.funded().splices().areAtRest() && decision.link().quiescence().isAtRest()) {
             return decision;
         }
         List<BiFunction<Splicing, Link, Decision>> steps = new ArrayList<>(List.of(Splicing::dropUnprepared,
@@ -177,7 +177,7 @@ public record Splicing(Normal state, Context context) {
     /** What nobody can have signed is dropped. For any other candidate the next connection is quiescent again. */
     private Decision timeOut(Link link) {
         if (!link.quiescence().isActive()) {
-            return Decision.none(link);
+            return Quiescing.reconnectIfUnanswered(state, link, context);
         }
         return Quiescing.overdue(state, link, context).map(why -> {
             boolean stays = state.funded().splices().incomplete().filter(last -> !last.canBeWithdrawn()).isPresent();

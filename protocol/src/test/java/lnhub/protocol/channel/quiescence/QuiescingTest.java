@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** BOLT 2, "Channel Quiescence". */
 class QuiescingTest {
@@ -127,6 +128,27 @@ class QuiescingTest {
         channel.exchange();
 
         assertThat(alice.chain.outcomes.values()).singleElement().matches(Settlement::isFulfilled);
+    }
+
+    @ParameterizedTest(name = "the HTLC is answered: {0}")
+    @ValueSource(booleans = {false, true})
+    void theConnectionIsMadeAnewForAnHtlcThatThePeerMayHaveLost(boolean answered) {
+        channel.pair.hold = true;
+        channel.pair.pay(alice.end, 1, AMOUNT_MSAT);
+        channel.exchange();
+        pause();
+        channel.exchange();
+        after(9_000, alice);
+        assertThat(alice.end.wantsDisconnect).isFalse();
+        channel.pair.pay(alice.end, 2, AMOUNT_MSAT);
+        if (answered) {
+            bob.chain.tell(new Command.Settle(0, new Settlement.Fulfilled(Onions.preimage(1)), Optional.empty()));
+        }
+        channel.exchange();
+
+        after(1_000, alice);
+
+        assertThat(alice.end.wantsDisconnect).isEqualTo(!answered);
     }
 
     @Test

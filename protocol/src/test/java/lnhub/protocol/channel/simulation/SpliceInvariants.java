@@ -28,8 +28,9 @@ import lnhub.protocol.wire.Warning;
 
 /** What holds after each step of a {@link SpliceSimulation}, as long as nobody closes the channel. */
 final class SpliceInvariants {
-    /** The warnings that honest ends send each other: of a timeout, and of a splice that has moved to another block. */
-    private static final Pattern HARMLESS = Pattern.compile("has been quiescent for|is not this channel's");
+    /** The warnings that honest ends send each other: of timeouts, and of a splice that has moved to another block. */
+    private static final Pattern HARMLESS =
+            Pattern.compile("has been quiescent for|had no answer|is not this channel's");
 
     private final SplicedPair channel;
     private final Map<SplicedPair.Side, Integer> messagesSeen = new HashMap<>();

@@ -1,0 +1,197 @@
+package lnhub.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import lnhub.node.sandbox.processes.BitcoindBinary;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code hub splice} between two hubs on a real bitcoind. */
+@Tag("ci")
+@Timeout(600)
+class SpliceIT {
+    private static final String SETTINGS = "channel { to-self-delay = 24, buried-depth = 6 }\n";
+    private static final String BACKUP = "data/chain/bitcoin/regtest/channel.backup";
+    private static final long HALF_SAT = 1_000_000;
+    private static final int MAX_BLOCKS = 60;
+
+    @TempDir
+    private Path folder;
+    private TestNetwork network;
+    private LiveChain bitcoind;
+    private Cli alice;
+    private Cli bob;
+    private String opened;
+
+    @BeforeEach
+    void open() throws Exception {
+        Optional<Path> binary = BitcoindBinary.find();
+        assumeTrue(binary.isPresent(), BitcoindBinary.HOW_TO_GET_ONE);
+        network = TestNetwork.onBitcoind(folder, binary.get());
+        bitcoind = network.bitcoind();
+        alice = start("alice");
+        bob = start("bob");
+        network.fund(List.of(alice.node(), bob.node()), 3);
+        network.connect(alice.node(), bob.node().nodeId(), bob.node().lightningAddress());
+        opened = Balances.name(network.open(alice.node(), bob.node().nodeId(), 2 * HALF_SAT, HALF_SAT * 1000));
+        network.mine(TestNetwork.DEPTH);
+        awaitUsable();
+    }
+
+    @AfterEach
+    void stop() {
+        if (network != null) {
+            bitcoind.close();
+            network.close();
+        }
+    }
+
+    @Test
+    void aReplacedSpliceThatAReorganisationBringsBackIsLocked() {
+        assertThat(refusal("splice out --amt 990000")).contains("channel reserve");
+        assertThat(refusal("splice bump")).contains("no splice is pending");
+        assertThat(refusal("splice in --amt 99000000000")).contains("insufficient funds");
+        assertThat(lockedSat()).isZero();
+
+        JsonNode first = splice("splice in --amt 500000 --sat_per_vbyte 2");
+        String firstRaw = awaitRaw(first);
+        assertThat(refusal("splice out --amt 10000")).contains("a splice is pending");
+        assertThat(refusal("splice bump --sat_per_vbyte 2")).contains("too low to replace");
+        JsonNode second = splice("splice bump --sat_per_vbyte 5");
+        awaitRaw(second);
+        assertThat(channel(bob).path("pending_splices").findValuesAsText("new_channel_point"))
+                .containsExactly(first.path("channel_point").asText(), second.path("channel_point").asText());
+        payBothWays();
+
+        network.mine(1);
+        Await.until("its block", () -> channel(bob).at("/pending_splices/1/confirmation_height").asInt() > 0);
+        network.stop(alice.node());
+        bitcoind.call("invalidateblock", bitcoind.call("getbestblockhash").asText());
+        bitcoind.call("generateblock", "raw(6a)", List.of(firstRaw));
+        alice = start("alice");
+        awaitUsable();
+        payBothWays();
+
+        network.mine(5);
+        for (Cli side : List.of(alice, bob)) {
+            Await.until("the lock", () -> channel(side).path("channel_point").equals(first.path("channel_point")));
+            assertThat(channel(side).path("capacity").asLong()).isEqualTo(2 * HALF_SAT + 500_000);
+            assertThat(channel(side).at("/former_channel_points/0").asText()).isEqualTo(opened);
+        }
+        payBothWays();
+        Await.until("the announcement", () -> bob.run("getchaninfo " + channel(bob).path("scid").asText()).out()
+                .contains("2500000"));
+        assertThat(lockedSat()).isZero();
+
+        alice.ask("closechannel --sat_per_vbyte 2 --chan_point " + opened);
+        mineUntil(() -> bob.ask("closedchannels").path("channels").size() == 1);
+        assertThat(bob.ask("closedchannels").at("/channels/0/settled_balance").asLong()).isEqualTo(HALF_SAT);
+    }
+
+    @Test
+    void aUtxoStaysLeasedAcrossARestartUntilTheCloseThatHasOutdoneItsSpliceIsBuried() {
+        JsonNode splice = splice("splice in --amt 500000 --sat_per_vbyte 2");
+        String raw = awaitRaw(splice);
+        JsonNode input = bitcoind.call("decoderawtransaction", raw).at("/vin/1");
+        String utxo = input.path("txid").asText() + ":" + input.path("vout").asInt();
+
+        bitcoind.call("prioritisetransaction", splice.path("txid").asText(), 0, -splice.path("fee_sat").asLong());
+        bob.ask("closechannel --force --chan_point " + opened);
+        Await.until("the commitment to replace the splice", () -> bitcoind.isUnspent(utxo));
+        network.mine(1);
+
+        network.stop(alice.node());
+        alice = start("alice");
+
+        Await.until("the lease", () -> leased().equals(List.of(utxo)));
+        assertThat(alice.run("wallet releaseoutput " + utxo).status()).isOne();
+        mineUntil(() -> leased().isEmpty());
+        assertThat(bitcoind.isUnspent(utxo)).isTrue();
+    }
+
+    /** The file is copied at the moment when the splice is signed, and the hub is lost before it confirms. */
+    @Test
+    void theBackupHasTheSpliceWhenItIsSigned() throws IOException {
+        JsonNode splice = splice("splice in --amt 500000 --sat_per_vbyte 2");
+        Path config = network.configure("again", SETTINGS);
+        Path copy = network.folder("again").resolve(BACKUP);
+        Files.createDirectories(copy.getParent());
+        Files.copy(network.folder("alice").resolve(BACKUP), copy);
+        Files.copy(network.folder("alice").resolve("seed.txt"), network.folder("again").resolve("seed.txt"));
+        awaitRaw(splice);
+        network.stop(alice.node());
+        network.mine(TestNetwork.DEPTH);
+
+        alice = new Cli(network.start(config));
+        assertThat(alice.run("restorechanbackup --multi_file " + copy).status()).isZero();
+        network.connect(alice.node(), bob.node().nodeId(), bob.node().lightningAddress());
+        mineUntil(() -> alice.ask("closedchannels").path("channels").size() == 1);
+
+        assertThat(alice.ask("closedchannels").at("/channels/0/settled_balance").asLong())
+                .isBetween(HALF_SAT + 490_000, HALF_SAT + 500_000);
+    }
+
+    private Cli start(String alias) {
+        return new Cli(network.start(network.configure(alias, SETTINGS)));
+    }
+
+    private void awaitUsable() {
+        network.awaitUsable(alice.node(), 1);
+        network.awaitUsable(bob.node(), 1);
+    }
+
+    private JsonNode splice(String command) {
+        return alice.ask(command + " --json --chan_point " + opened);
+    }
+
+    private String refusal(String command) {
+        Cli.Result result = alice.run(command + " --chan_point " + opened);
+        assertThat(result.status()).as("%s", result).isOne();
+        return result.err();
+    }
+
+    private String awaitRaw(JsonNode splice) {
+        String txid = splice.path("txid").asText();
+        Await.until("the splice in the mempool", () -> bitcoind.spenderInMempool(opened).equals(Optional.of(txid)));
+        return bitcoind.call("getrawtransaction", txid).asText();
+    }
+
+    private List<String> leased() {
+        return alice.ask("wallet listleases").findValues("outpoint").stream()
+                .map(utxo -> utxo.path("txid_str").asText() + ":" + utxo.path("output_index").asInt()).toList();
+    }
+
+    private long lockedSat() {
+        return alice.ask("walletbalance").path("locked_balance").asLong();
+    }
+
+    private static JsonNode channel(Cli side) {
+        return side.ask("listchannels").at("/channels/0");
+    }
+
+    private void payBothWays() {
+        alice.ask("payinvoice " + bob.invoice("--amt 30000"));
+        bob.ask("payinvoice " + alice.invoice("--amt 30000"));
+        Await.until("rest", () -> Balances.of(alice.node()).atRest() && Balances.of(bob.node()).atRest());
+    }
+
+    private void mineUntil(BooleanSupplier done) {
+        for (int block = 0; !Await.holds("the close", Duration.ofMillis(300), done); block++) {
+            assertThat(block).isLessThan(MAX_BLOCKS);
+            network.mine(1);
+        }
+    }
+}
