@@ -108,7 +108,7 @@ class InteropSpliceIT {
         String psbt = cln.api().call("fundpsbt", with("satoshi", "406000sat").put("feerate", "slow")
                 .put("startweight", 0).put("excess_as_change", true)).path("psbt").asText();
         JsonNode step = cln.api().call("splice_init", with("channel_id", channelId()).put("relative_amount", 400_000)
-                .put("initialpsbt", psbt));
+                .put("initialpsbt", psbt).put("force_feerate", true));
         do {
             step = cln.api().call("splice_update", with("channel_id", channelId()).put("psbt", psbt(step)));
         } while (!step.path("commitments_secured").asBoolean());
