@@ -85,10 +85,10 @@ class InteropSpliceIT {
             walletSat += 200_000;
             lock(flow, third);
 
-            cln.api().call("spliceout", with("channel", channelId()).put("amount", "150000"));
+            cln.api().call("splicein", with("channel", channelId()).put("amount", "400000"));
             lock(flow, third);
 
-            spliceInAcrossAKill();
+            spliceOutAcrossAKill();
             lock(flow, third);
             System.out.println(flow.paid() + " payments went through");
         }
@@ -103,26 +103,22 @@ class InteropSpliceIT {
         await("payments after a restart", () -> PaymentFlow.pays(third, cln) && PaymentFlow.pays(cln, third));
     }
 
-    /** Core Lightning sends tx_signatures only when it is told to: until then the hub's process is dead. */
-    private void spliceInAcrossAKill() throws Exception {
-        String psbt = cln.api().call("fundpsbt", with("satoshi", "406000sat").put("feerate", "slow")
-                .put("startweight", 0).put("excess_as_change", true)).path("psbt").asText();
-        JsonNode step = cln.api().call("splice_init", with("channel_id", channelId()).put("relative_amount", 400_000)
+    /** Core Lightning holds its tx_signatures back for its user, until the next connection. */
+    private void spliceOutAcrossAKill() throws Exception {
+        String psbt = cln.api().call("addpsbtoutput", with("satoshi", "150000sat")).path("psbt").asText();
+        JsonNode step = cln.api().call("splice_init", with("channel_id", channelId()).put("relative_amount", -151_500)
                 .put("initialpsbt", psbt).put("force_feerate", true));
         do {
             step = cln.api().call("splice_update", with("channel_id", channelId()).put("psbt", psbt(step)));
         } while (!step.path("commitments_secured").asBoolean());
         await("the hub to sign", () -> atHub().path("pending_splices").size() == 1);
 
+        String parent = atHub().path("channel_point").asText();
         NodeFile host = hub.host(cln.nodeId()).orElseThrow();
         hub.kill(host);
         await("Core Lightning to notice", () -> !cln.api().isConnected(hubId));
+        assertThat(network.chain().isUnspent(parent)).as("the splice is not signed yet").isTrue();
         hub.restart(host);
-        await("the connection", () -> cln.api().isConnected(hubId) && atCln().path("reestablished").asBoolean());
-
-        JsonNode signed = cln.api().call("signpsbt", with("psbt", psbt(step)));
-        cln.api().call("splice_signed", with("channel_id", channelId())
-                .put("psbt", signed.path("signed_psbt").asText()));
     }
 
     private static String psbt(JsonNode answer) {
