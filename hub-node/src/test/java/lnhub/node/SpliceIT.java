@@ -122,6 +122,24 @@ class SpliceIT {
         assertThat(bitcoind.isUnspent(utxo)).isTrue();
     }
 
+    /** Both ends have published their commitment on the old funding output, and miners have the splice. */
+    @Test
+    void aForceCloseMovesToTheSpliceThatIsMinedFirst() {
+        JsonNode splice = splice("splice in --amt 500000 --sat_per_vbyte 50");
+        String raw = awaitRaw(splice);
+        alice.ask("closechannel --force --chan_point " + opened);
+        Await.until("bob to close too", () -> bob.ask("listchannels").path("channels").isEmpty());
+
+        bitcoind.call("generateblock", "raw(6a)", List.of(raw));
+        Await.until("a commitment", () -> !bitcoind.isUnspent(splice.path("channel_point").asText()));
+        network.mine(8);
+
+        for (Cli side : List.of(alice, bob)) {
+            mineUntil(() -> side.ask("pendingchannels").path("pending_force_closing_channels").isEmpty());
+            assertThat(side.ask("closedchannels").at("/channels/0/capacity").asLong()).isEqualTo(2_500_000);
+        }
+    }
+
     /** The file is copied at the moment when the splice is signed, and the hub is lost before it confirms. */
     @Test
     void theBackupHasTheSpliceWhenItIsSigned() throws IOException {

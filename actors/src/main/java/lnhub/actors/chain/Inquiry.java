@@ -124,9 +124,11 @@ final class Inquiry {
         }
     }
 
+    /** Whatever it asks next is looked up: one that knows of a close on the splice goes on asking for its outputs. */
     void toldSpliceIsGone() {
         wasOnChain = true;
         mustAsk = true;
+        compared = false;
     }
 
     /** An open channel has deadlines to keep, whatever becomes of its questions. */

@@ -41,7 +41,6 @@ import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
-import org.junit.jupiter.api.Order;
 
 /** The operator's splices: chooses what we contribute, and asks the channel, wherever it is hosted. */
 public final class SpliceCalls implements SpliceApi {
