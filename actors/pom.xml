@@ -23,7 +23,7 @@
 
   <profiles>
     <profile>
-      <!-- The golden-file check of persistence. Where tests are skipped this jar is not made, nor needed. -->
+      <!-- The golden-file check of persistence, and protocol's test channels. Neither jar is made without tests. -->
       <id>tests</id>
       <activation>
         <property><name>maven.test.skip</name><value>!true</value></property>
@@ -36,6 +36,11 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>lnhub</groupId><artifactId>protocol</artifactId><version>${project.version}</version>
+          <type>test-jar</type><scope>test</scope>
+        </dependency>
+        <dependency><groupId>fr.acinq.bitcoin</groupId><artifactId>bitcoin-kmp-jvm</artifactId><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

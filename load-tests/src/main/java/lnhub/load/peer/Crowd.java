@@ -30,6 +30,7 @@ import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.RevokedQueue;
+import lnhub.protocol.channel.candidates.Splices;
 import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.LocalChannelSigner;
@@ -271,7 +272,7 @@ public final class Crowd implements AutoCloseable {
         return new Normal(new Funded(commitments.with(commitments.funding().confirmed(place)),
                 new Debts(Map.of(), Map.of(), Map.of(), new RevokedQueue(0, List.of())), true, Optional.empty(),
                 Optional.empty(), Optional.empty(), place.blockHeight(), OptionalInt.empty(), OptionalInt.empty(),
-                Optional.empty(), false));
+                Optional.empty(), false, Splices.NONE));
     }
 
     private static void await(String what, List<? extends CompletableFuture<?>> all) throws InterruptedException {
