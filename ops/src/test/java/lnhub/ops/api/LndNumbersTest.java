@@ -43,7 +43,11 @@ class LndNumbersTest {
         List<String> ours = ours();
         assertThat(ours).hasSizeGreaterThan(400);
         assertThat(ours).filteredOn(Predicate.not(recorded()::contains)).as("what lnd does not have")
-                .containsExactly("enum lnrpc.CommitmentType ZERO_FEE_COMMITMENTS 100");
+                .filteredOn(line -> !line.startsWith("field lnrpc.PendingSplice "))
+                .containsExactlyInAnyOrder("enum lnrpc.CommitmentType ZERO_FEE_COMMITMENTS 100",
+                        "field lnrpc.Channel pending_splices 100 repeated PendingSplice",
+                        "field lnrpc.Channel former_channel_points 101 repeated string",
+                        "field lnrpc.PendingChannelsResponse pending_splices 100 repeated PendingSplice");
     }
 
     @Test
