@@ -16,6 +16,7 @@ import lnhub.ops.hubrpc.FeesGrpc;
 import lnhub.ops.hubrpc.HubGrpc;
 import lnhub.ops.hubrpc.OffersGrpc;
 import lnhub.ops.hubrpc.PageGrpc;
+import lnhub.ops.hubrpc.SplicesGrpc;
 import lnhub.ops.invoicesrpc.InvoicesGrpc;
 import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.StateGrpc;
@@ -34,7 +35,7 @@ final class UnknownMethods extends HandlerRegistry {
             WalletKitGrpc.getServiceDescriptor(), ChainNotifierGrpc.getServiceDescriptor(),
             PeersGrpc.getServiceDescriptor(), SignerGrpc.getServiceDescriptor(),
             HubGrpc.getServiceDescriptor(), FeesGrpc.getServiceDescriptor(), PageGrpc.getServiceDescriptor(),
-            OffersGrpc.getServiceDescriptor());
+            OffersGrpc.getServiceDescriptor(), SplicesGrpc.getServiceDescriptor());
 
     /** lndmon ends itself for any other answer, and cannot be told not to ask. */
     private static final String TOWERS = "wtclientrpc.WatchtowerClient/";
