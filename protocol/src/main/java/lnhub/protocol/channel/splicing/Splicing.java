@@ -186,10 +186,15 @@ public record Splicing(Normal state, Context context) {
         }).orElseGet(() -> Quiescing.refuseWaiting(state, link, context));
     }
 
-    /** Mempools may drop it, and the peer need not publish it at all. */
+    /**
+     * Mempools may drop it, and the peer need not publish it at all. After a reorganisation we must not replace a
+     * candidate that either side has locked: the other splice_locked may be on its way.
+     */
     private Decision publish(Link link) {
         return Decision.of(link, state.funded().splices().unlocked().filter(splice -> splice.confirmed().isEmpty())
-                .flatMap(splice -> splice.attempts().reversed().stream().flatMap(attempt -> attempt.signed().stream())
-                        .findFirst()).map(Effect.PublishAgain::new).stream().toArray(Effect.Unbinding[]::new));
+                .flatMap(splice -> splice.localLocked().or(splice::remoteLocked).flatMap(splice::attempt)
+                        .map(List::of).orElse(splice.attempts().reversed()).stream()
+                        .flatMap(attempt -> attempt.signed().stream()).findFirst())
+                .map(Effect.PublishAgain::new).stream().toArray(Effect.Unbinding[]::new));
     }
 }
