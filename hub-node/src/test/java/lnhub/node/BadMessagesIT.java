@@ -170,7 +170,7 @@ class BadMessagesIT {
 
     @Test
     void unknownCompulsoryFeaturesEndTheConnection() {
-        for (int bit : new int[] {62, 100, 5_000}) {
+        for (int bit : new int[] {64, 100, 5_000}) {
             TestPeer peer = hostile.stranger().handshake(hostile.hub);
             peer.send(new Init(InitMessages.OURS.or(Features.of(bit)), List.of(TestPeer.CHAIN), TlvStream.EMPTY));
             expectWarningAndEnd(peer, Bytes32.ZEROES, "bit " + bit);
