@@ -140,9 +140,12 @@ class ForceCloseIT {
         net.mine(1);
         requireOutcome(payment, PaymentStatus.SUCCEEDED);
         net.restartHub();
+        Books.requireBalanced(net.hub().client());
         net.mineUntil("the end of the channel", 60, () -> net.isOver(net.aliceHub, net.hub(), net.aliceOperator));
         Await.until("the hub's channel with bob", () -> net.hub().activeChannels() == 1);
         net.requireWealth(true);
+        assertThat(net.hubBooks()).containsKeys("forward", "forward_fee", "sweep", "sweep_fee");
+        assertThat(net.hubBooks().getOrDefault("lost", 0L)).as("rounding only").isLessThan(2_000);
     }
 
     /** "Revoked Transaction Close Handling": to_local and the HTLC of the old commitment, besides what is the hub's. */
@@ -169,6 +172,8 @@ class ForceCloseIT {
             assertThat(net.hub().closed(funding).orElseThrow().getCloseType()).isEqualTo(ClosureType.BREACH_CLOSE);
             Await.until("the hub's other channels", () -> net.hub().activeChannels() == 2);
             OnChainNetwork.requireNear("the hub", net.hub(), before + OnChainNetwork.CAPACITY_SAT);
+            // The cheat's half and the HTLC that it was paid, less the commitment's fee and anchors.
+            assertThat(net.hubBooks().get("penalty") / 1000).isBetween(1_295_000L, 1_300_000L);
         }
     }
 
@@ -193,6 +198,7 @@ class ForceCloseIT {
             assertThat(net.network.block(net.network.height()).transactions()).as("reward, parent, child").hasSize(3);
             net.mineUntil("the end of the channel", 30, () -> net.isOver(funding, net.hub()));
             OnChainNetwork.requireNear("the hub", net.hub(), before);
+            assertThat(net.hubBooks().get("anchor")).as("two anchors and the child").isGreaterThan(660_000);
         }
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -288,6 +289,13 @@ final class OnChainNetwork implements AutoCloseable {
         requireNear("alice", aliceOperator, aliceSat - amount);
         requireNear("the hub", hub(), hubSat, feesSat);
         requireNear("bob", bobOperator, bobSat - (paid ? 0 : bobsLimboSat()), feesSat);
+        operators().forEach(operator -> Books.requireBalanced(operator.client()));
+    }
+
+    /** The sum of each kind of entry, once the hub's books agree with its balances. */
+    Map<String, Long> hubBooks() {
+        Books.requireBalanced(hub().client());
+        return Books.kinds(hub().client());
     }
 
     /** What waits in bob's channel with carol, who is not there any more. */

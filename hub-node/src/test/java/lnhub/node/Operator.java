@@ -31,6 +31,10 @@ final class Operator implements AutoCloseable {
         this.client = client;
     }
 
+    NodeClient client() {
+        return client;
+    }
+
     int height() {
         return client.lightning().getInfo(GetInfoRequest.getDefaultInstance()).getBlockHeight();
     }

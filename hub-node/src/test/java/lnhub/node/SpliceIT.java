@@ -95,6 +95,8 @@ class SpliceIT {
         Await.until("the announcement", () -> bob.run("getchaninfo " + channel(bob).path("scid").asText()).out()
                 .contains("2500000"));
         assertThat(lockedSat()).isZero();
+        Books.requireBalanced(alice.node(), bob.node());
+        assertThat(Books.kinds(alice.node())).containsEntry("splice_fee", 1000 * first.path("fee_sat").asLong());
 
         alice.ask("closechannel --sat_per_vbyte 2 --chan_point " + opened);
         mineUntil(() -> bob.ask("closedchannels").path("channels").size() == 1);
@@ -137,6 +139,7 @@ class SpliceIT {
         for (Cli side : List.of(alice, bob)) {
             mineUntil(() -> side.ask("pendingchannels").path("pending_force_closing_channels").isEmpty());
             assertThat(side.ask("closedchannels").at("/channels/0/capacity").asLong()).isEqualTo(2_500_000);
+            Books.requireBalanced(side.node());
         }
     }
 
@@ -160,6 +163,8 @@ class SpliceIT {
 
         assertThat(alice.ask("closedchannels").at("/channels/0/settled_balance").asLong())
                 .isBetween(HALF_SAT + 490_000, HALF_SAT + 500_000);
+        Books.requireBalanced(alice.node());
+        assertThat(Books.kinds(alice.node()).get("import") / 1000).isBetween(HALF_SAT + 490_000, HALF_SAT + 500_000);
     }
 
     private Cli start(String alias) {

@@ -102,6 +102,8 @@ class UpgradeIT {
                     .filteredOn(each -> each.path("value_sat").asLong() == ReleaseStore.HELD_SAT)
                     .map(each -> each.path("status").asText()).containsExactly("FAILED");
             assertThat(hub.ask("listchannels --active_only").path("channels")).hasSize(1);
+            Books.requireBalanced(hub.node(), alice.node());
+            System.out.println("@@ " + Books.kinds(hub.node()));
         }
     }
 
@@ -125,6 +127,8 @@ class UpgradeIT {
             assertThat(hub.ask("listchannels").path("channels")).hasSize(2);
             assertThat(hub.ask("payinvoice " + bob.invoice("800")).path("payment_index").asLong()).isEqualTo(4);
             requireOnlyNewPaymentsAreNews(hub, alice);
+            Books.requireBalanced(hub.node(), alice.node(), bob.node());
+            System.out.println("@@ " + Books.kinds(hub.node()));
         }
     }
 

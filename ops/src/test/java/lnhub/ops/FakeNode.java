@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.ChainEventApi;
 import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.EarningsApi;
@@ -122,6 +123,11 @@ public final class FakeNode implements NodeApi {
         return (from, to) -> answer(from + " to " + to, List.of(
                 new EarningsApi.Flow(ShortChannelId.of(104, 1, 0), true, 1, 1_001_100, 1_100),
                 new EarningsApi.Flow(SCID, false, 1, 1_000_000, 1_100)));
+    }
+
+    @Override
+    public BooksApi books() {
+        throw new UnsupportedOperationException("the books are tested with real nodes");
     }
 
     @Override

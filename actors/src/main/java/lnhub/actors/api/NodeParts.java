@@ -40,5 +40,7 @@ public interface NodeParts {
 
     SpliceApi splices();
 
+    BooksApi books();
+
     FiguresApi figures();
 }

@@ -73,18 +73,13 @@ public final class ForwardLog {
 
     private void write() {
         try {
-            history.insert(waiting.values().stream().flatMap(Set::stream).map(ForwardLog::row).toList());
+            history.insert(waiting.values().stream().flatMap(Set::stream).map(ForwardingHistory.Forward::of)
+                    .toList());
             waiting.forEach((channel, forwards) -> stored.accept(channel,
                     forwards.stream().map(ForwardRecord::htlcId).toList()));
         } catch (SQLException | RuntimeException failed) {
             LOG.warn("the forwards of {} channels could not be stored; these will ask again", waiting.size(), failed);
         }
         waiting.clear();
-    }
-
-    private static ForwardingHistory.Forward row(ForwardRecord forward) {
-        return new ForwardingHistory.Forward(forward.incoming().value(), forward.htlcId(),
-                forward.outgoing().value(), forward.amountInMsat(), forward.amountOutMsat(),
-                forward.resolvedAtMs());
     }
 }

@@ -25,17 +25,19 @@ import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.forward.ChannelStateChanges;
 import lnhub.actors.messages.Entities;
+import lnhub.persistence.tables.BookChannels;
 import lnhub.persistence.tables.ChannelClosings;
 import lnhub.persistence.tables.ChannelDirectory;
+import lnhub.protocol.books.ChannelAccount;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.enforcement.OnChainBalances;
-import lnhub.protocol.channel.enforcement.Resolution;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.ChannelSigner;
+import lnhub.protocol.channel.enforcement.OnChainBalances;
+import lnhub.protocol.channel.enforcement.Resolution;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.units.Bytes32;
@@ -45,7 +47,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes down which channels there are and how they ended, so that both can be listed without waking them. A row says
+ * Writes down which channels there are, how they ended, and what the books need of them. A row says
  * that its channel has ended only once the rest of it is known and stored: until then, also over a restart, the
  * channel is woken to be asked again. What cannot be written is tried again. Runs on a dispatcher that may block,
  * with a {@link DistinctMailbox}.
@@ -195,6 +197,10 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
                     ClosingTransactions.known(live).orElse(Bytes32.ZEROES), 0,
                     settledSat(change.ref(), live, kind.get()), false));
         }
+        if (!live.funded().awaitsFunding()) {
+            tables.books().channels().put(ChannelAccount.of(live, signers.apply(change.ref())), change.revision(),
+                    false, now());
+        }
         ChannelDirectory.Listing now = listing(change, params, id, live.name(), false);
         if (change.before().isPresent() || !isWritten(now)) {
             tables.directory().put(now);
@@ -273,11 +279,25 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     }
 
     private void ended(ChannelStateChanges.Change change, ChannelClosings.Closing closing) throws SQLException {
+        endAccount(change, closing.kind().equals(CloseKind.FUNDING_CANCELED.name()));
         tables.closings().put(closing);
         untold.put(change.ref(), closing);
         tables.directory().put(listing(change, ((Closed) change.after()).params(), closing.shortChannelId(),
                 change.after().name(), true));
         closingListeners.tell(untold.remove(change.ref()));
+    }
+
+    private void endAccount(ChannelStateChanges.Change change, boolean unfunded) throws SQLException {
+        if (change.before().orElse(null) instanceof Live last && !last.funded().awaitsFunding()) {
+            tables.books().channels().put(unfunded ? ChannelAccount.abandoned(last)
+                    : ChannelAccount.of(last, signers.apply(change.ref())), change.revision(), true, now());
+        } else {
+            tables.books().channels().end(change.ref(), change.revision());
+        }
+    }
+
+    private BookChannels.Now now() {
+        return new BookChannels.Now(System.currentTimeMillis(), view.height());
     }
 
     private ChannelClosings.Closing closing(ChannelStateChanges.Change change, ChannelParams params,

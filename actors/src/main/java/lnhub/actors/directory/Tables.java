@@ -18,6 +18,7 @@ import lnhub.actors.api.NodeApi;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.forward.StoredPolicy;
+import lnhub.persistence.tables.BookTables;
 import lnhub.persistence.tables.ChannelClosings;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.persistence.tables.ChannelPolicies;
@@ -37,7 +38,8 @@ import lnhub.routing.forward.RelayPolicy;
 /** The tables that the API reads and writes. @param blocking runs what waits for the database */
 public record Tables(ForwardingHistory history, ChannelDirectory directory, ChannelClosings closings,
         ChannelPolicies policies, WalletTransactions transactions, TransactionLabels labels, ForwardProgram program,
-        FeeRounds feeRounds, FeeHistory feeHistory, PermanentPeerTable permanentPeers, Questions blocking) {
+        FeeRounds feeRounds, FeeHistory feeHistory, PermanentPeerTable permanentPeers, BookTables books,
+        Questions blocking) {
     private static final int PAGE = 1_000;
     /** Forwards that tell which channels are busy. */
     private static final int LATELY = 20_000;
@@ -48,7 +50,7 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
                 new ChannelClosings(dataSource), new ChannelPolicies(dataSource),
                 new WalletTransactions(dataSource), new TransactionLabels(dataSource), new ForwardProgram(dataSource),
                 new FeeRounds(dataSource), new FeeHistory(dataSource), new PermanentPeerTable(dataSource),
-                new Questions(blocking));
+                BookTables.of(dataSource), new Questions(blocking));
     }
 
     /**

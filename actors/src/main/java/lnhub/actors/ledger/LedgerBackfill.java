@@ -70,6 +70,6 @@ public final class LedgerBackfill {
     }
 
     private <E> List<E> events(LedgerBacklog.Item item, Class<E> type) throws SQLException {
-        return backlog.events(item).stream().map(stored -> codec.decode(stored, type)).toList();
+        return backlog.events(item.persistenceId()).stream().map(stored -> codec.decode(stored, type)).toList();
     }
 }

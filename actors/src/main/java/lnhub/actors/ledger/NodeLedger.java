@@ -18,6 +18,7 @@ import javax.sql.DataSource;
 import lnhub.actors.Questions;
 import lnhub.actors.api.LedgerApi;
 import lnhub.actors.api.NodeApi;
+import lnhub.actors.books.PaymentBookings;
 import lnhub.actors.invoice.InvoiceAnswer;
 import lnhub.actors.invoice.InvoiceStatus;
 import lnhub.actors.invoice.InvoiceView;
@@ -44,7 +45,7 @@ public record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> i
                 new LedgerList<>(payments, PaymentView.class, view -> entry(view, codec), codec, blocking),
                 new LedgerList<>(new Ledger(database, Ledger.Kind.INVOICE), InvoiceView.class,
                         view -> entry(view, codec), codec, blocking),
-                new PaymentCuts(payments, codec, blocking), clock, expire);
+                new PaymentCuts(payments, new PaymentBookings(database, codec), codec, blocking), clock, expire);
     }
 
     static Ledger.Entry entry(PaymentView view, KryoCodec codec) {

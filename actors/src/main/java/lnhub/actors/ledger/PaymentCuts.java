@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.Questions;
 import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.books.PaymentBookings;
 import lnhub.actors.payment.Attempt;
 import lnhub.actors.payment.PaymentEvent.AttemptFailed;
 import lnhub.actors.payment.PaymentView;
@@ -20,9 +21,9 @@ import lnhub.protocol.units.Bytes32;
 
 /**
  * Takes payments off the operator's list, or their failed attempts. Their entities still know them: so what was paid is
- * never paid again. What is under way stays.
+ * never paid again. What is under way stays, and so do the entries in the books.
  */
-record PaymentCuts(Ledger ledger, KryoCodec codec, Questions blocking) {
+record PaymentCuts(Ledger ledger, PaymentBookings books, KryoCodec codec, Questions blocking) {
     /** With H2 the channels' events wait for each write. */
     private static final int SLICE = 200;
 
@@ -31,6 +32,7 @@ record PaymentCuts(Ledger ledger, KryoCodec codec, Questions blocking) {
             Row row = ledger.find(paymentHash).filter(known -> known.record().length > 0)
                     .orElseThrow(() -> new Refused(Refused.Code.NOT_FOUND, "there is no payment with this hash"));
             PaymentView payment = codec.decode(row.record(), PaymentView.class);
+            books.bookPayments(List.of(row));
             if (isUnderWay(payment) || ledger.cut(List.of(cut(row, payment, onlyFailedAttempts))) == 0) {
                 throw new Refused(Refused.Code.FAILED_PRECONDITION, "payment " + paymentHash
                         + " has in-flight HTLCs and cannot be deleted before they have ended");
@@ -54,6 +56,7 @@ record PaymentCuts(Ledger ledger, KryoCodec codec, Questions blocking) {
             CompletableFuture<Integer> gone) {
         try {
             List<Row> rows = ledger.page(new Ledger.Query(states, after, false, 0, Ledger.NEVER, SLICE));
+            books.bookPayments(rows);
             int cut = ledger.cut(rows.stream().flatMap(row -> cut(row, onlyFailedAttempts).stream()).toList());
             int sum = before + (onlyFailedAttempts ? 0 : cut);
             if (rows.size() < SLICE) {

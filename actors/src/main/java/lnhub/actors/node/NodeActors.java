@@ -25,12 +25,18 @@ import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import lnhub.actors.Questions;
 import lnhub.actors.Reconciler;
 import lnhub.actors.acceptor.Acceptors;
 import lnhub.actors.acceptor.Verdict;
+import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.backup.SavedSplices;
+import lnhub.actors.books.BookCalls;
+import lnhub.actors.books.BookUpkeep;
+import lnhub.actors.books.Bookkeeper;
+import lnhub.actors.books.PaymentBookings;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.ChainWatcher;
@@ -123,6 +129,8 @@ import lnhub.actors.wallet.FeeReserveRule;
 import lnhub.actors.wallet.WalletShare;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.kryo.KryoCodec;
+import lnhub.persistence.kryo.KryoRegistry;
+import lnhub.persistence.tables.BookChannels;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.channel.commitment.ChannelSigner;
@@ -157,6 +165,7 @@ public final class NodeActors {
     private static final Duration DIRECTORY_RETRY = Duration.ofSeconds(5);
     private static final DispatcherSelector BLOCKING = DispatcherSelector.fromConfig("hub-blocking-dispatcher");
     private static final DispatcherSelector ASKING = DispatcherSelector.fromConfig("hub-asking-dispatcher");
+    private static final DispatcherSelector BOOKS = DispatcherSelector.fromConfig("hub-books-dispatcher");
 
     private final ActorSystem<?> system;
     private final NodeSettings settings;
@@ -446,7 +455,7 @@ public final class NodeActors {
 
     /** For the rest see {@link ApiServices}. */
     public NodeApi api(NodeFacts facts, Supplier<Bytes> keptBackup, Supplier<CompletionStage<Void>> stop) {
-        return new HubApi(new ApiServices(system, facts, tables,
+        ApiServices services = new ApiServices(system, facts, tables,
                 new ApiServices.Channels(directory, members, closingListeners, entities::channel, entities::peer,
                         this::signer, awakening::isOver, acceptors, savedSplices),
                 new ApiServices.ChainAccess(outside.chain(), outside.view(), outside.wallet()),
@@ -455,7 +464,19 @@ public final class NodeActors {
                 new NodePayments(payments, secrets, ledger.paid(), entrances::tail),
                 new NodeInvoices(invoices, ledger.invoiced(), settings.clock(), outside.view()::likelyHeight),
                 ledger, experience, feeds.forApi(settings.interceptorRequired(), ledger.paid()::number), seal,
-                keptBackup, nodeSigner, stop, new FeeCalls(fees), offers));
+                keptBackup, nodeSigner, stop, new FeeCalls(fees), offers);
+        return new HubApi(services, startBooks(services));
+    }
+
+    private BooksApi startBooks(ApiServices services) {
+        KryoRegistry registry = AkkaKryoSerializer.registry(system);
+        Bookkeeper keeper = new Bookkeeper(tables, new PaymentBookings(outside.database(), new KryoCodec(registry)),
+                () -> new BookChannels.Now(settings.clock().millis(), outside.view().height()),
+                () -> registry.clusterVersion().allows(2));
+        Questions blocking = new Questions(system.dispatchers().lookup(BOOKS));
+        BooksApi books = new BookCalls(services, keeper, blocking);
+        new BookUpkeep(services, keeper, books, blocking, settings.keepForwards()).start();
+        return books;
     }
 
     /**

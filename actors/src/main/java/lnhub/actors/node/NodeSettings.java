@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import lnhub.actors.api.NodePortrait;
 import lnhub.protocol.channel.limits.ChannelPolicy;
@@ -26,25 +27,27 @@ import lnhub.routing.forward.RelayPolicy;
  * @param feeClock of the fee engine, which a test may move without moving expiries and gossip timestamps
  * @param zeroConfPeers whose channels may be used before their funding confirms
  * @param zeroFeeCommitments whether new channels may have zero-fee commitments; if so, bitcoind relayed them at start
+ * @param keepForwards how long the history has each forward; empty: for ever
  */
 public record NodeSettings(String alias, int rgbColor, List<String> addresses, Bytes32 chainHash,
         InvoiceNetwork network, ChannelPolicy channels, RelayPolicy relay, ForwardLimits forwardLimits,
         boolean interceptorRequired, Duration tick, Duration signDelay, Duration heartbeat, Duration gossipInterval,
         Clock clock, FeeSettings fees, InstantSource feeClock, Set<PublicKey> zeroConfPeers,
-        boolean zeroFeeCommitments) {
+        boolean zeroFeeCommitments, Optional<Duration> keepForwards) {
 
     /** With the fee engine off. */
     public NodeSettings(String alias, int rgbColor, List<String> addresses, Bytes32 chainHash, InvoiceNetwork network,
             ChannelPolicy channels, RelayPolicy relay, ForwardLimits forwardLimits, boolean interceptorRequired,
             Duration tick, Duration signDelay, Duration heartbeat, Duration gossipInterval, Clock clock) {
         this(alias, rgbColor, addresses, chainHash, network, channels, relay, forwardLimits, interceptorRequired, tick,
-                signDelay, heartbeat, gossipInterval, clock, FeeSettings.DEFAULT, clock, Set.of(), false);
+                signDelay, heartbeat, gossipInterval, clock, FeeSettings.DEFAULT, clock, Set.of(), false,
+                Optional.empty());
     }
 
     public NodeSettings named(String otherAlias, int otherColor) {
         return new NodeSettings(otherAlias, otherColor, addresses, chainHash, network, channels, relay, forwardLimits,
                 interceptorRequired, tick, signDelay, heartbeat, gossipInterval, clock, fees, feeClock, zeroConfPeers,
-                zeroFeeCommitments);
+                zeroFeeCommitments, keepForwards);
     }
 
     /** What it says of itself until it is told otherwise. */

@@ -1,6 +1,5 @@
 package lnhub.actors.rpc;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -12,8 +11,8 @@ import lnhub.actors.api.NodeApi.Policy;
 import lnhub.actors.api.RoutingApi.InboundFee;
 import lnhub.actors.services.ApiServices;
 import lnhub.protocol.units.Bytes;
-import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.units.VisibleText;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.MalformedMessage;
@@ -50,16 +49,9 @@ final class GraphQueries {
         }
         NodeAnnouncement announced = node.announcement().get();
         byte[] rgb = announced.rgbColor().unsafeArray();
-        return new GraphNode(node.nodeId(), alias(announced.alias()),
+        return new GraphNode(node.nodeId(), VisibleText.alias(announced.alias()),
                 (rgb[0] & 0xFF) << 16 | (rgb[1] & 0xFF) << 8 | rgb[2] & 0xFF,
                 Instant.ofEpochSecond(announced.timestamp()), addresses(announced.addresses()), announced.features());
-    }
-
-    /** 32 bytes of UTF-8 from a stranger, padded with zeros: only what can be shown is (BOLT 7). */
-    static String alias(Bytes32 alias) {
-        return new String(alias.unsafeArray(), StandardCharsets.UTF_8).codePoints()
-                .filter(c -> !Character.isISOControl(c) && Character.getType(c) != Character.FORMAT)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString().strip();
     }
 
     private static List<String> addresses(Bytes descriptors) {

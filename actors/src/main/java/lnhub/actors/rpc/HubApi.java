@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import lnhub.actors.api.AcceptorApi;
+import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.ChainEventApi;
 import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.EarningsApi;
@@ -71,11 +72,13 @@ public final class HubApi implements NodeApi {
     private final PsbtApi psbts;
     private final FundingApi fundings;
     private final SpliceApi splices;
+    private final BooksApi books;
     private final FiguresApi figures;
     private final AtomicLong streams = new AtomicLong();
 
-    public HubApi(ApiServices services) {
+    public HubApi(ApiServices services, BooksApi books) {
         this.services = services;
+        this.books = books;
         this.node = new NodeQueries(services);
         this.members = new MemberQueries(services);
         FundingAddresses addresses = new FundingAddresses();
@@ -196,6 +199,11 @@ public final class HubApi implements NodeApi {
     @Override
     public SpliceApi splices() {
         return splices;
+    }
+
+    @Override
+    public BooksApi books() {
+        return books;
     }
 
     @Override

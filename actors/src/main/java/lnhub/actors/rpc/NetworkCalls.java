@@ -35,6 +35,7 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.units.VisibleText;
 import lnhub.routing.graph.Graph;
 import lnhub.routing.graph.Node;
 
@@ -113,7 +114,7 @@ final class NetworkCalls implements NetworkApi {
                     .or(() -> graph.channel(channel).map(known ->
                             RouteQueries.other(known, services.facts().nodeId())))
                     .flatMap(graph::node).flatMap(Node::announcement)
-                    .ifPresent(told -> aliases.put(channel, GraphQueries.alias(told.alias())));
+                    .ifPresent(told -> aliases.put(channel, VisibleText.alias(told.alias())));
         }
         return aliases;
     }

@@ -48,6 +48,7 @@ import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.units.VisibleText;
 import lnhub.protocol.wire.Features;
 import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
@@ -275,7 +276,7 @@ class OperatorCallsTest {
         byte[] alias = new byte[32];
         byte[] name = " a\u001b[31m\u202eb\u20bf\u0000".getBytes(java.nio.charset.StandardCharsets.UTF_8);
         System.arraycopy(name, 0, alias, 0, name.length);
-        assertThat(GraphQueries.alias(Bytes32.wrap(alias))).isEqualTo("a[31mb\u20bf");
+        assertThat(VisibleText.alias(Bytes32.wrap(alias))).isEqualTo("a[31mb\u20bf");
     }
 
     @Test

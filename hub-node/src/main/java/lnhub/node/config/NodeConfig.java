@@ -18,10 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import lnhub.actors.books.BookCalls;
 import lnhub.actors.chain.FeeRates;
 import lnhub.node.bitcoind.zmq.ZmqSubscriber;
 import lnhub.node.wallet.SeedWallet;
 import lnhub.ops.access.HomePaths;
+import lnhub.protocol.units.TimeSpan;
 import lnhub.routing.forward.ForwardLimits;
 
 /**
@@ -30,6 +32,7 @@ import lnhub.routing.forward.ForwardLimits;
  * @param rgbColor 0xRRGGBB
  * @param recoveryWindow how many unused addresses in a row the wallet looks past
  * @param health   where probes are answered, if they are
+ * @param keepForwards how long the history has each forward; empty: for ever
  * @param misread  a message for each setting that is not read as it was meant. "hub config check" and a first start
  *                 refuse these; a node that has run before starts with them, so that no upgrade keeps it down
  * @param warnings what the operator should change, although it refuses no start
@@ -51,6 +54,7 @@ public record NodeConfig(
         Journal journal,
         Relay relay,
         FeeConfig fees,
+        Optional<Duration> keepForwards,
         Channel channel,
         String logLevel,
         List<String> misread,
@@ -184,6 +188,17 @@ public record NodeConfig(
         }
     }
 
+    private static Optional<Duration> keep(String text) {
+        if (text.strip().matches("(?i)for ?ever")) {
+            return Optional.empty();
+        }
+        Duration keep = TimeSpan.parse(text);
+        if (keep.compareTo(BookCalls.LEAST_KEPT) < 0) {
+            throw new IllegalArgumentException("less than an hour");
+        }
+        return Optional.of(keep);
+    }
+
     private static NodeConfig of(Settings hub, List<String> misread, List<String> warnings) {
         String network = hub.oneOf("network", BITCOIN_RPC_PORTS.keySet());
         InetSocketAddress listen = address(hub.section("listen"));
@@ -209,6 +224,8 @@ public record NodeConfig(
                 journal(hub.section("journal"), network, warnings),
                 relay(hub.section("relay")),
                 FeeConfig.read(hub.section("fees"), network),
+                hub.section("history").parsed("keep", "forever, or at least an hour, such as 90 days or 2 years",
+                        NodeConfig::keep),
                 channel(hub.section("channel")),
                 hub.section("log").parsed("level", LogLevels.ALLOWED, LogLevels::checked),
                 List.copyOf(misread),

@@ -63,6 +63,7 @@ final class ChannelWriter {
         // A start wakes the channels that are listed.
         tables.listing(new ChannelDirectory.Listing(ref.toHex(), 1, commitments.params().channelId(), lnd.peer(),
                 Optional.of(lnd.shortChannelId()), lnd.capacitySat(), ChannelState.NEW.apply(first).name(), false));
+        tables.balance(ref, commitments.localMsat(), System.currentTimeMillis());
         Optional<BoundedPolicy> policy = BoundedPolicy.of(lnd);
         if (policy.isPresent()) {
             tables.policy(unpinned(ref, policy.get().policy()));

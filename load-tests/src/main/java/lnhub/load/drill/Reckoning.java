@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import lnhub.load.flood.Flood;
 import lnhub.load.flood.FloodedHub;
@@ -15,7 +17,9 @@ import lnhub.load.peer.JournalRows;
 import lnhub.load.peer.Journaled;
 import lnhub.load.peer.SyntheticChannel;
 import lnhub.load.report.DrillReport;
+import lnhub.ops.command.BookText;
 import lnhub.ops.hubrpc.ChannelBalanceMsat;
+import lnhub.ops.hubrpc.CheckBooksRequest;
 
 /** Asks what is left when all payments are over: the hub, its journal, its peers and the chain. */
 final class Reckoning {
@@ -42,10 +46,24 @@ final class Reckoning {
             accounts = ask();
             return hub.conservation().isAtRest() && accounts.faults().isEmpty();
         });
+        AtomicReference<List<String>> books = new AtomicReference<>(List.of());
+        stage.until("the hub to check its books", () -> checkBooks(books::set));
         List<String> wrong = new ArrayList<>(stage.wrong());
+        books.get().forEach(difference -> wrong.add("hub books check, " + difference));
         wrong.addAll(hub.crowd().faults());
         return accounts.report(settings, acts, flood, Closures.since(height, hub.hub().coins(), hub.crowd().peers()),
                 wrong);
+    }
+
+    /** @return false while a process of the hub does not answer */
+    private boolean checkBooks(Consumer<List<String>> differences) {
+        try {
+            differences.accept(BookText.differences(hub.hub().client().books()
+                    .checkBooks(CheckBooksRequest.getDefaultInstance())));
+            return true;
+        } catch (StatusRuntimeException notNow) {
+            return false;
+        }
     }
 
     private Accounts ask() throws IOException {

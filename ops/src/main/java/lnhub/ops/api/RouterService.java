@@ -15,6 +15,8 @@ import lnhub.ops.lnrpc.Payment;
 import lnhub.ops.routerrpc.BuildRouteRequest;
 import lnhub.ops.routerrpc.BuildRouteResponse;
 import lnhub.ops.routerrpc.ChanStatusAction;
+import lnhub.ops.routerrpc.DeleteForwardingHistoryRequest;
+import lnhub.ops.routerrpc.DeleteForwardingHistoryResponse;
 import lnhub.ops.routerrpc.ForwardHtlcInterceptRequest;
 import lnhub.ops.routerrpc.ForwardHtlcInterceptResponse;
 import lnhub.ops.routerrpc.HtlcEvent;
@@ -160,5 +162,11 @@ final class RouterService extends MissionControlService {
         var call = (ServerCallStreamObserver<Payment>) caller;
         return payment -> isLast(payment) || inFlightUpdates && call.isReady()
                 ? Optional.of(PaymentMessages.payment(payment)) : Optional.empty();
+    }
+
+    @Override
+    public void deleteForwardingHistory(DeleteForwardingHistoryRequest request,
+            StreamObserver<DeleteForwardingHistoryResponse> caller) {
+        Answers.one(caller, () -> BooksService.deleteForwards(node, request), deleted -> deleted);
     }
 }

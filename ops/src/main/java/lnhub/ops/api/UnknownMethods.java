@@ -12,6 +12,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.List;
 import lnhub.ops.chainrpc.ChainNotifierGrpc;
+import lnhub.ops.hubrpc.BooksGrpc;
 import lnhub.ops.hubrpc.FeesGrpc;
 import lnhub.ops.hubrpc.HubGrpc;
 import lnhub.ops.hubrpc.OffersGrpc;
@@ -35,7 +36,7 @@ final class UnknownMethods extends HandlerRegistry {
             WalletKitGrpc.getServiceDescriptor(), ChainNotifierGrpc.getServiceDescriptor(),
             PeersGrpc.getServiceDescriptor(), SignerGrpc.getServiceDescriptor(),
             HubGrpc.getServiceDescriptor(), FeesGrpc.getServiceDescriptor(), PageGrpc.getServiceDescriptor(),
-            OffersGrpc.getServiceDescriptor(), SplicesGrpc.getServiceDescriptor());
+            OffersGrpc.getServiceDescriptor(), SplicesGrpc.getServiceDescriptor(), BooksGrpc.getServiceDescriptor());
 
     /** lndmon ends itself for any other answer, and cannot be told not to ask. */
     private static final String TOWERS = "wtclientrpc.WatchtowerClient/";

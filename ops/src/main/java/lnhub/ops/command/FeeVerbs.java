@@ -1,14 +1,10 @@
 package lnhub.ops.command;
 
-import com.google.protobuf.Message;
-import java.util.function.Function;
 import lnhub.ops.hubrpc.ExplainFeesRequest;
 import lnhub.ops.hubrpc.ListFeesRequest;
 import lnhub.ops.hubrpc.PinFeesRequest;
 import lnhub.ops.hubrpc.UndoFeeDecisionRequest;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -19,36 +15,9 @@ final class FeeVerbs {
     private FeeVerbs() {
     }
 
-    /** Prints text for people, or JSON. */
-    abstract static class FeeVerb extends Verb {
-        @Option(names = "--json", description = "print it as JSON")
-        private boolean json;
-
-        abstract int answer(NodeClient node);
-
-        /** Options of "fees" itself do not reach its subcommand, which would then ask another node than was meant. */
-        @Override
-        final int ask(NodeClient node) {
-            CommandSpec parent = spec().parent();
-            if (parent != null && parent.userObject() instanceof Fees
-                    && !parent.commandLine().getParseResult().matchedOptions().isEmpty()) {
-                throw wrong("put the options after \"" + spec().name() + "\"");
-            }
-            return answer(node);
-        }
-
-        final <T extends Message> int show(T answer, Function<T, String> text) {
-            if (json) {
-                return print(answer);
-            }
-            text.apply(answer).lines().forEach(one -> line("%s", one.stripTrailing()));
-            return ExitCode.OK;
-        }
-    }
-
     @Command(name = "fees", description = "List what the fee engine has set or suggests; explain, pin or undo it.",
             subcommands = {ListFees.class, Explain.class, Pin.class, Unpin.class, Undo.class})
-    static final class Fees extends FeeVerb {
+    static final class Fees extends TextVerb {
         @Override
         int answer(NodeClient node) {
             return show(node.fees().listFees(ListFeesRequest.getDefaultInstance()), FeeText::list);
@@ -56,7 +25,7 @@ final class FeeVerbs {
     }
 
     @Command(name = "list", description = "Show each channel's fee and last decision, and recent rebalancings.")
-    static final class ListFees extends FeeVerb {
+    static final class ListFees extends TextVerb {
         @Override
         int answer(NodeClient node) {
             return show(node.fees().listFees(ListFeesRequest.getDefaultInstance()), FeeText::list);
@@ -64,7 +33,7 @@ final class FeeVerbs {
     }
 
     @Command(name = "explain", description = "Show a channel's decisions of 30 days, with rules, inputs and results.")
-    static final class Explain extends FeeVerb {
+    static final class Explain extends TextVerb {
         @Parameters(paramLabel = "CHAN_ID", description = CHANNEL, converter = Arguments.ChannelId.class)
         private long channel;
 
@@ -76,7 +45,7 @@ final class FeeVerbs {
     }
 
     /** For one channel or for all. */
-    abstract static class Pinning extends FeeVerb {
+    abstract static class Pinning extends TextVerb {
         @Parameters(arity = "0..1", paramLabel = "CHAN_ID", description = CHANNEL,
                 converter = Arguments.ChannelId.class)
         private Long channel;
@@ -109,7 +78,7 @@ final class FeeVerbs {
     }
 
     @Command(name = "undo", description = "Return to the fee before the engine's last change, and pin it.")
-    static final class Undo extends FeeVerb {
+    static final class Undo extends TextVerb {
         @Parameters(paramLabel = "CHAN_ID", description = CHANNEL, converter = Arguments.ChannelId.class)
         private long channel;
 

@@ -22,6 +22,7 @@ import javax.net.ssl.SSLException;
 import lnhub.ops.access.AccessCheck;
 import lnhub.ops.access.CallPermissions;
 import lnhub.ops.access.ClientAccess;
+import lnhub.ops.hubrpc.BooksGrpc;
 import lnhub.ops.hubrpc.FeesGrpc;
 import lnhub.ops.hubrpc.HubGrpc;
 import lnhub.ops.hubrpc.OffersGrpc;
@@ -49,7 +50,8 @@ public final class NodeClient implements AutoCloseable {
     private static final Map<String, List<String>> REPEATABLE = Map.of(
             LightningGrpc.SERVICE_NAME, List.of("GetInfo", "ListChannels", "ListPeers", "PendingChannels",
                     "WalletBalance", "DescribeGraph", "ForwardingHistory", "CloseChannel", "NewAddress"),
-            HubGrpc.SERVICE_NAME, List.of("Stats", "ChannelBalancesMsat"));
+            HubGrpc.SERVICE_NAME, List.of("Stats", "ChannelBalancesMsat"),
+            BooksGrpc.SERVICE_NAME, List.of("CheckBooks"));
 
     private final ManagedChannel channel;
     private volatile boolean onlyRead = true;
@@ -151,6 +153,10 @@ public final class NodeClient implements AutoCloseable {
 
     public WalletKitGrpc.WalletKitBlockingStub walletKit() {
         return WalletKitGrpc.newBlockingStub(channel);
+    }
+
+    public BooksGrpc.BooksBlockingStub books() {
+        return BooksGrpc.newBlockingStub(channel);
     }
 
     public SplicesGrpc.SplicesBlockingStub splices() {

@@ -33,6 +33,7 @@ public final class Verbs {
                 new RouteVerbs.UpdateChanStatus(),
                 new RoutingVerbs.DescribeGraph(), new RoutingVerbs.GetNetworkInfo(), new RoutingVerbs.FeeReport(),
                 new RoutingVerbs.UpdateChanPolicy(), new FeeVerbs.Fees(), new RoutingVerbs.FwdingHistory(),
+                new BookVerbs.DeleteFwdHistory(System.in), new BookVerbs.Books(),
                 new MacaroonVerbs.BakeMacaroon(),
                 new MacaroonVerbs.ListMacaroonIds(), new MacaroonVerbs.DeleteMacaroonId(),
                 new MacaroonVerbs.ListPermissions(), new MacaroonVerbs.ConstrainMacaroon(),

@@ -38,6 +38,12 @@ public enum Dialect {
                     + " THEN UPDATE SET " + each(table.values(), column -> column + " = added." + column) + " ");
         }
 
+        @Override
+        String add(Table table) {
+            return merge(table, "WHEN MATCHED THEN UPDATE SET "
+                    + each(table.values(), column -> column + " = old." + column + " + added." + column) + " ");
+        }
+
         private String merge(Table table, String whenMatched) {
             return "MERGE INTO " + table.name() + " AS old USING (VALUES ("
                     + each(table.types(), type -> "CAST(? AS " + type + ")") + ")) AS added (" + table.list() + ") ON "
@@ -132,6 +138,12 @@ public enum Dialect {
         String put(Table table) {
             return insert(table) + "UPDATE SET " + each(table.values(), column -> column + " = excluded." + column)
                     + (table.hasRevision() ? " WHERE old.revision <= excluded.revision" : "");
+        }
+
+        @Override
+        String add(Table table) {
+            return insert(table) + "UPDATE SET "
+                    + each(table.values(), column -> column + " = old." + column + " + excluded." + column);
         }
 
         private String insert(Table table) {
@@ -239,6 +251,9 @@ public enum Dialect {
 
     /** Adds a row or replaces the one with that key, unless that has a newer revision. */
     abstract String put(Table table);
+
+    /** Adds a row, or adds its values to those of the row with that key. */
+    abstract String add(Table table);
 
     /** The end of a SELECT whose rows nobody may change until the transaction ends. */
     abstract String keepRows();

@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import lnhub.persistence.tables.HistoryPlaces.Place;
+import lnhub.protocol.channel.ForwardRecord;
 import lnhub.protocol.units.Bytes32;
 
 /**
@@ -29,6 +31,7 @@ public final class ForwardingHistory {
             + "outgoing_channel VARBINARY(32), amount_in_msat BIGINT, amount_out_msat BIGINT, resolved_ms BIGINT",
             "incoming_channel", "incoming_htlc");
     private static final String COLUMNS = TABLE.list();
+    private static final String SPAN = "SELECT kept_from_ms, to_ms FROM forwarding_read WHERE id = 1 ";
 
     /**
      * A settled forward.
@@ -38,6 +41,11 @@ public final class ForwardingHistory {
      */
     public record Forward(Bytes32 incomingChannel, long incomingHtlc, Bytes32 outgoingChannel, long amountInMsat,
             long amountOutMsat, long resolvedMs) {
+        public static Forward of(ForwardRecord forward) {
+            return new Forward(forward.incoming().value(), forward.htlcId(), forward.outgoing().value(),
+                    forward.amountInMsat(), forward.amountOutMsat(), forward.resolvedAtMs());
+        }
+
         public long feeMsat() {
             return amountInMsat - amountOutMsat;
         }
@@ -64,6 +72,13 @@ public final class ForwardingHistory {
     public record Flow(Bytes32 channel, boolean incoming, long forwards, long amountMsat, long feeMsat) {
     }
 
+    /** From when on forwards are kept, and up to when they were read. */
+    public record Span(long keptFromMs, long readToMs) {
+        static Span read(ResultSet row) throws SQLException {
+            return new Span(row.getLong(1), row.getLong(2));
+        }
+    }
+
     private final DataSource dataSource;
     private final HistoryPlaces places = new HistoryPlaces();
     /** By the number of the hour since 1970. Nothing comes into them any more. */
@@ -80,12 +95,14 @@ public final class ForwardingHistory {
             Sql.transaction(dataSource, connection -> {
                 Dialect dialect = Dialect.of(connection);
                 // Who begins to read waits until these are there.
-                long readTo = Sql.query(connection, "SELECT to_ms FROM forwarding_read WHERE id = 1 "
-                        + dialect.keepRows(), row -> row.getLong(1)).getFirst();
+                Span span = Sql.query(connection, SPAN + dialect.keepRows(), Span::read).getFirst();
                 try (PreparedStatement insert = connection.prepareStatement(dialect.insertIfAbsent(TABLE))) {
                     for (Forward forward : batch) {
-                        bind(insert, forward, Math.max(forward.resolvedMs(), readTo));
-                        insert.addBatch();
+                        if (forward.resolvedMs() >= span.keptFromMs()
+                                || !HistoryRetention.wasDeleted(connection, forward)) {
+                            bind(insert, forward, Math.max(forward.resolvedMs(), span.readToMs()));
+                            insert.addBatch();
+                        }
                     }
                     return insert.executeBatch();
                 }
@@ -102,14 +119,14 @@ public final class ForwardingHistory {
      * Forwards in the order of their time, as lnd's ForwardingHistory pages them. What was once in a span that lies in
      * the past stays all that is in it; in one that goes on, more comes at its end only.
      *
-     * @param fromMs inclusive
+     * @param wantedFromMs inclusive; the span begins later where {@link HistoryRetention} keeps less
      * @param toMs   exclusive
      * @param offset how many forwards of that span to skip
      * @param limit  1 to {@link #MAX_LIMIT}
      */
-    public List<Forward> page(long fromMs, long toMs, long offset, int limit) throws SQLException {
+    public List<Forward> page(long wantedFromMs, long toMs, long offset, int limit) throws SQLException {
         Sql.requireLimit(limit, MAX_LIMIT);
-        readTo(toMs);
+        long fromMs = Math.max(wantedFromMs, readTo(toMs).keptFromMs());
         Place before = places.before(fromMs, offset);
         List<Long> numbers = new ArrayList<>();
         // The inner query touches the index only, so that a deep offset does not read the rows it skips.
@@ -140,8 +157,7 @@ public final class ForwardingHistory {
             return page(fromMs, toMs, offset, limit);
         }
         Sql.requireLimit(limit, MAX_LIMIT);
-        readTo(toMs);
-        List<Object> parameters = new ArrayList<>(List.of(fromMs, toMs));
+        List<Object> parameters = new ArrayList<>(List.of(Math.max(fromMs, readTo(toMs).keptFromMs()), toMs));
         Stream.concat(incoming.stream(), outgoing.stream()).map(Bytes32::unsafeArray).forEach(parameters::add);
         parameters.addAll(List.of(offset, limit));
         return Sql.query(dataSource, "SELECT " + COLUMNS + " FROM forwarding WHERE resolved_ms >= ? AND resolved_ms < ?"
@@ -155,14 +171,34 @@ public final class ForwardingHistory {
     }
 
     /** From now on nothing is stored before {@code toMs}, as far as that is not in the future. */
-    private void readTo(long toMs) throws SQLException {
-        Sql.transaction(dataSource, connection -> {
+    public Span readTo(long toMs) throws SQLException {
+        return Sql.transaction(dataSource, connection -> {
             // First wait for those who store, then look at what they have stored: clocks of processes differ.
-            Sql.query(connection, "SELECT to_ms FROM forwarding_read WHERE id = 1 FOR UPDATE", row -> row.getLong(1));
-            return Sql.update(connection, "UPDATE forwarding_read SET to_ms = GREATEST(to_ms, LEAST(?, GREATEST(?, "
+            Sql.query(connection, SPAN + "FOR UPDATE", Span::read);
+            Sql.update(connection, "UPDATE forwarding_read SET to_ms = GREATEST(to_ms, LEAST(?, GREATEST(?, "
                     + "(SELECT COALESCE(MAX(resolved_ms), 0) FROM forwarding)))) WHERE id = 1", toMs,
                     System.currentTimeMillis());
+            return Sql.query(connection, SPAN, Span::read).getFirst();
         });
+    }
+
+    /** The time of the forward that has so many before it from {@code fromMs} on, kept or not. */
+    public Optional<Long> timeAfter(long fromMs, int forwards) throws SQLException {
+        return Sql.query(dataSource, "SELECT resolved_ms FROM forwarding WHERE resolved_ms >= ? ORDER BY resolved_ms "
+                + "OFFSET ? ROWS FETCH NEXT 1 ROW ONLY", row -> row.getLong(1), fromMs, forwards).stream().findFirst();
+    }
+
+    /** All of a span that {@link #timeAfter} has found to be short, kept or not. */
+    public List<Forward> between(long fromMs, long toMs) throws SQLException {
+        return Sql.query(dataSource, "SELECT " + COLUMNS + " FROM forwarding WHERE resolved_ms >= ? "
+                + "AND resolved_ms < ? ORDER BY resolved_ms, number", ForwardingHistory::read, fromMs, toMs);
+    }
+
+    /** The newest first. */
+    public List<Forward> latest(int forwards) throws SQLException {
+        return Sql.query(dataSource, "SELECT " + COLUMNS + " FROM forwarding WHERE resolved_ms >= ? "
+                + "ORDER BY resolved_ms DESC, number DESC FETCH FIRST ? ROWS ONLY", ForwardingHistory::read,
+                new HistoryRetention(dataSource).keptFromMs(), forwards);
     }
 
     /** The channels over which the last so many forwards came and went. */
@@ -176,10 +212,11 @@ public final class ForwardingHistory {
     }
 
     /**
-     * Sums from {@code fromMs} inclusive to {@code toMs} exclusive. A month may have ten millions, so hours that are
+     * Sums of those that are kept, from inclusive and to exclusive. A month may have ten millions, so hours that are
      * over are summed once each.
      */
-    public Totals totals(long fromMs, long toMs) throws SQLException {
+    public Totals totals(long wantedFromMs, long toMs) throws SQLException {
+        long fromMs = Math.max(wantedFromMs, new HistoryRetention(dataSource).keptFromMs());
         List<Long> ends = Sql.query(dataSource, "SELECT MIN(resolved_ms), MAX(resolved_ms) FROM forwarding "
                 + "WHERE resolved_ms >= ? AND resolved_ms < ?", row -> List.of(row.getLong(1), row.getLong(2)),
                 fromMs, toMs).getFirst();

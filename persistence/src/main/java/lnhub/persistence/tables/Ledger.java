@@ -224,6 +224,20 @@ public final class Ledger {
                 Ledger::read, kind, Math.max(0, after), limit);
     }
 
+    /** Those that succeeded and are not in the books for good, by number. @param after 0 for the first page */
+    public List<Row> unbooked(long after, int limit) throws SQLException {
+        return Sql.query(dataSource, ROW + "WHERE kind = ? AND state = ? AND booked = FALSE AND number > ? "
+                + "ORDER BY kind, state, booked, number FETCH FIRST ? ROWS ONLY", Ledger::read, kind,
+                number(State.SUCCEEDED), after, limit);
+    }
+
+    /** Passes unless the row has changed or was deleted. @param forGood whether no more of it can be paid */
+    public BookEntries.Guard booking(Row row, boolean forGood) {
+        return connection -> Sql.update(connection, "UPDATE ledger SET booked = ? WHERE kind = ? AND state = ? "
+                + "AND number = ? AND revision = ?", forGood, kind, number(State.SUCCEEDED), row.number(),
+                row.revision()) == 1;
+    }
+
     /** Each state has its own order in the index: the numbers are merged first, then the rows are read. */
     private List<Row> page(Connection connection, Query query, long first, long last) throws SQLException {
         String order = query.backwards() ? "number DESC" : "number";

@@ -31,8 +31,8 @@ public final class LedgerBacklog {
     }
 
     /** All of them, as they are stored: payments and invoices have no snapshots. */
-    public List<byte[]> events(Item item) throws SQLException {
-        return Sql.query(dataSource, EVENTS, row -> row.getBytes(1), item.persistenceId());
+    public List<byte[]> events(String persistenceId) throws SQLException {
+        return Sql.query(dataSource, EVENTS, row -> row.getBytes(1), persistenceId);
     }
 
     public void removeUpTo(Item last) throws SQLException {

@@ -10,9 +10,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import lnhub.persistence.kryo.KryoCodec;
+import lnhub.protocol.books.Account;
+import lnhub.protocol.books.Entry;
+import lnhub.protocol.books.EntryKind;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
 
 /**
  * How far the move from lnd has come. Its one row decides between a start and an undo, so that lnd and the hub never
@@ -23,7 +27,8 @@ public final class LndImportTable {
             + "source VARCHAR, seed_id VARBINARY(33), node_alias VARCHAR(64), rgb_color INTEGER", "id");
     /** All that a {@link Writer} writes to. Until the first start they hold nothing else. */
     private static final List<String> IMPORTED =
-            List.of("\"event_journal\"", "channel_directory", "channel_policy", "revoked_htlcs");
+            List.of("\"event_journal\"", "channel_directory", "channel_policy", "revoked_htlcs", "book_entry",
+                    "book_sum");
 
     /** The names are stored. */
     public enum State {
@@ -69,6 +74,15 @@ public final class LndImportTable {
 
         public void policy(ChannelPolicies.Policy policy) throws SQLException {
             ChannelPolicies.put(connection, List.of(policy));
+        }
+
+        /** Enters our balance in a channel into the books. */
+        public void balance(ChannelRef channel, long msat, long atMs) throws SQLException {
+            Account account = Account.of(channel);
+            BookEntries.post(connection, List.of(new BookEntries.Posting(
+                    BookSource.of(BookSource.Kind.IMPORT, channel.value()),
+                    List.of(Entry.of(atMs, EntryKind.IMPORT, Account.OUTSIDE, account, msat, account, "")),
+                    _ -> true)));
         }
 
         /** See {@link RevokedHtlcs#store}. */

@@ -72,6 +72,7 @@ public final class WalletTransactions {
             Sql.put(connection, TABLE, row.txid().unsafeArray(), row.height(),
                     row.blockHash().unsafeArray(), row.timeS(), row.amountSat(), row.feeSat(), row.claim(),
                     row.ourInputs().toByteArray(), row.ourOutputs().toByteArray(), raw);
+            BookBacklog.add(connection, BookSource.Kind.TRANSACTION, row.txid());
             return !before.contains(row.blockHash());
         });
     }
@@ -81,6 +82,11 @@ public final class WalletTransactions {
                 WalletTransactions::read, txid.unsafeArray()).stream().findFirst();
     }
 
+    public Optional<Integer> height(Bytes32 txid) throws SQLException {
+        return Sql.query(dataSource, "SELECT height FROM wallet_transaction WHERE txid = ?", row -> row.getInt(1),
+                txid.unsafeArray()).stream().findFirst();
+    }
+
     public void setFee(Bytes32 txid, long feeSat) throws SQLException {
         Sql.transaction(dataSource, connection -> Sql.update(connection,
                 "UPDATE wallet_transaction SET fee_sat = ? WHERE txid = ?", feeSat, txid.unsafeArray()));
@@ -88,8 +94,10 @@ public final class WalletTransactions {
 
     /** It will never be in a block. */
     public void remove(Bytes32 txid) throws SQLException {
-        Sql.transaction(dataSource, connection -> Sql.update(connection,
-                "DELETE FROM wallet_transaction WHERE txid = ?", txid.unsafeArray()));
+        Sql.transaction(dataSource, connection -> {
+            BookBacklog.add(connection, BookSource.Kind.TRANSACTION, txid);
+            return Sql.update(connection, "DELETE FROM wallet_transaction WHERE txid = ?", txid.unsafeArray());
+        });
     }
 
     /**

@@ -1,5 +1,6 @@
 package lnhub.protocol.units;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,5 +20,12 @@ public final class VisibleText {
                 : HIDDEN.matcher(text).replaceAll(found -> Matcher.quoteReplacement(found.group().chars()
                         .mapToObj(unit -> "\\u" + HexFormat.of().toHexDigits((char) unit))
                         .collect(Collectors.joining())));
+    }
+
+    /** 32 bytes of UTF-8 from a stranger, padded with zeros: only what can be shown is (BOLT 7). */
+    public static String alias(Bytes32 alias) {
+        return new String(alias.unsafeArray(), StandardCharsets.UTF_8).codePoints()
+                .filter(c -> !Character.isISOControl(c) && Character.getType(c) != Character.FORMAT)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString().strip();
     }
 }

@@ -12,6 +12,9 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import lnhub.node.sandbox.demo.FloodOrder.Kind;
 import lnhub.node.sandbox.processes.Await;
+import lnhub.ops.command.BookText;
+import lnhub.ops.hubrpc.CheckBooksRequest;
+import lnhub.ops.hubrpc.CheckBooksResponse;
 import lnhub.ops.hubrpc.StatsRequest;
 import lnhub.ops.hubrpc.StatsResponse;
 import lnhub.ops.lnrpc.ForwardingEvent;
@@ -58,7 +61,18 @@ final class DemoSteps {
         wrong.addAll(onChain.prove());
         wrong.addAll(onChain.close(ends));
         wrong.addAll(onChain.prove());
+        checkBooks();
         return report(measured, history);
+    }
+
+    private void checkBooks() {
+        story.chapter("Each node compares its books with its wallet and its channels: hub books check");
+        for (DemoNode node : network.nodes()) {
+            CheckBooksResponse check = node.client().books().checkBooks(CheckBooksRequest.getDefaultInstance());
+            story.tell(String.format(Locale.ROOT, "%-6s %d of %d accounts agree", node.alias(),
+                    check.getAccounts() - check.getDifferencesCount(), check.getAccounts()));
+            BookText.differences(check).forEach(line -> wrong.add("the books of " + node.alias() + ", " + line));
+        }
     }
 
     private void firstPayments(Payer payer) throws IOException, InterruptedException, TimeoutException {

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import lnhub.actors.api.AcceptorApi;
+import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.ChainEventApi;
 import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.EarningsApi;
@@ -137,6 +138,14 @@ final class SimulatedNode implements NodeApi {
     @Override
     public AcceptorApi acceptors() {
         throw notTold();
+    }
+
+    @Override
+    public BooksApi books() {
+        BooksApi.Check none = new BooksApi.Check(0, List.of(), Map.of(), List.of());
+        return (BooksApi) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {BooksApi.class},
+                (_, method, _) -> method.getName().equals("check") ? CompletableFuture.completedFuture(none)
+                        : CompletableFuture.failedFuture(notTold()));
     }
 
     @Override

@@ -39,7 +39,7 @@ public record OnChainBalances(long limboSat, long recoveredSat, int maturityHeig
         return ChainClaims.of(state, signer).map(claims -> of(state, claims));
     }
 
-    private static OnChainBalances of(OnChain state, ChainClaims claims) {
+    static OnChainBalances of(OnChain state, ChainClaims claims) {
         long limboSat = 0;
         long recoveredSat = 0;
         int maturityHeight = 0;

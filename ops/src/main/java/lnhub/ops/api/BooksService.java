@@ -1,0 +1,100 @@
+package lnhub.ops.api;
+
+import io.grpc.stub.StreamObserver;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.api.BooksApi;
+import lnhub.actors.api.NodeApi;
+import lnhub.actors.services.Refusals;
+import lnhub.ops.hubrpc.BooksGrpc;
+import lnhub.ops.hubrpc.BooksReportRequest;
+import lnhub.ops.hubrpc.BooksReportResponse;
+import lnhub.ops.hubrpc.CheckBooksRequest;
+import lnhub.ops.hubrpc.CheckBooksResponse;
+import lnhub.ops.hubrpc.ExportBooksRequest;
+import lnhub.ops.hubrpc.ExportBooksResponse;
+import lnhub.ops.routerrpc.DeleteForwardingHistoryRequest;
+import lnhub.ops.routerrpc.DeleteForwardingHistoryResponse;
+import lnhub.protocol.units.TimeSpan;
+
+/** The calls of the books, and lnd's call that deletes old forwards. */
+final class BooksService extends BooksGrpc.BooksImplBase {
+    private static final LocalDate LAST_DAY = LocalDate.of(9999, 12, 31);
+
+    private final NodeApi node;
+
+    BooksService(NodeApi node) {
+        this.node = node;
+    }
+
+    @Override
+    public void booksReport(BooksReportRequest request, StreamObserver<BooksReportResponse> caller) {
+        Answers.one(caller, () -> node.books().report(date("from", request.getFrom()), date("to", request.getTo())),
+                report -> new BookMessages(report.names()).report(report, request.getByPeer()));
+    }
+
+    @Override
+    public void exportBooks(ExportBooksRequest request, StreamObserver<ExportBooksResponse> caller) {
+        Answers.one(caller, () -> export(request), ExportBooksResponse.Builder::build);
+    }
+
+    private CompletionStage<ExportBooksResponse.Builder> export(ExportBooksRequest request) {
+        long beginMs = midnightMs(date("from", request.getFrom()).orElse(LocalDate.EPOCH));
+        long toMs = midnightMs(date("to", request.getTo()).orElse(LAST_DAY).plusDays(1));
+        Refusals.check(beginMs < toMs, "the period ends before it begins");
+        Refusals.within("page", request.getPage(), 0, toMs - 1);
+        long fromMs = Math.max(beginMs, request.getPage());
+        return request.getDaily()
+                ? node.books().dailySums(fromMs, toMs).thenApply(page -> next(page)
+                        .addAllDays(page.lines().stream().map(new BookMessages(page.names())::day).toList()))
+                : node.books().entries(fromMs, toMs).thenApply(page -> next(page)
+                        .addAllEntries(page.lines().stream().map(new BookMessages(page.names())::entry).toList()));
+    }
+
+    private static ExportBooksResponse.Builder next(BooksApi.Page<?> page) {
+        return ExportBooksResponse.newBuilder().setNextPage(page.nextMs().orElse(0));
+    }
+
+    @Override
+    public void checkBooks(CheckBooksRequest request, StreamObserver<CheckBooksResponse> caller) {
+        Answers.one(caller, () -> node.books().check(), check -> new BookMessages(check.names()).check(check));
+    }
+
+    private static long midnightMs(LocalDate date) {
+        return date.atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli();
+    }
+
+    private static Optional<LocalDate> date(String name, String text) {
+        try {
+            Optional<LocalDate> date = Requests.optional(text).map(LocalDate::parse);
+            Refusals.check(date.filter(day -> day.isBefore(LocalDate.EPOCH) || day.isAfter(LAST_DAY)).isEmpty(),
+                    name + " must be in the years 1970 to 9999, got " + text);
+            return date;
+        } catch (DateTimeParseException unreadable) {
+            throw Refusals.invalid(name + " must be a date such as 2026-03-01, got " + text);
+        }
+    }
+
+    static CompletionStage<DeleteForwardingHistoryResponse> deleteForwards(NodeApi node,
+            DeleteForwardingHistoryRequest request) {
+        Instant before = switch (request.getTimeSpecCase()) {
+            case DELETE_BEFORE_TIME -> {
+                Refusals.within("delete_before_time", request.getDeleteBeforeTime(), 0, midnightMs(LAST_DAY) / 1000);
+                yield Instant.ofEpochSecond(request.getDeleteBeforeTime()).plusMillis(1);
+            }
+            case DELETE_BEFORE_DURATION -> {
+                String age = request.getDeleteBeforeDuration().strip();
+                Refusals.check(age.startsWith("-"), "delete_before_duration must be negative, as in -30d, got " + age);
+                yield Instant.now().minus(Refusals.read("delete_before_duration", age.substring(1), TimeSpan::parse));
+            }
+            case TIMESPEC_NOT_SET -> throw Refusals.invalid("give delete_before_time or delete_before_duration");
+        };
+        return node.books().deleteForwards(before).thenApply(deleted -> DeleteForwardingHistoryResponse.newBuilder()
+                .setEventsDeleted(deleted.forwards()).setTotalFeeMsat(deleted.feeMsat())
+                .setStatus("Successfully deleted " + deleted.forwards() + " forwarding events").build());
+    }
+}
