@@ -33,6 +33,7 @@ class BooksIT {
     @TempDir
     private Path folder;
     private TestNetwork network;
+    private LiveChain bitcoind;
     private Cli alice;
     private Cli hub;
     private Cli bob;
@@ -43,6 +44,7 @@ class BooksIT {
         Optional<Path> binary = BitcoindBinary.find();
         assumeTrue(binary.isPresent(), BitcoindBinary.HOW_TO_GET_ONE);
         network = TestNetwork.onBitcoind(folder, binary.get());
+        bitcoind = network.bitcoind();
         alice = start("alice");
         hub = start("hub");
         bob = start("bob");
@@ -60,12 +62,13 @@ class BooksIT {
     @AfterEach
     void stop() {
         if (network != null) {
+            bitcoind.close();
             network.close();
         }
     }
 
     @Test
-    void everyMovementHasItsKindAndTheAccountsAgree() throws IOException {
+    void everyMovementHasItsKindAndTheAccountsAgree() {
         long forwardFeeMsat = pay(alice, bob.invoice("--amt 100000"), hub, "");
         long paymentFeeMsat = pay(hub, alice.invoice("--amt 20000"), bob, "");
         pay(bob, hub.invoice("--amt 30000 --memo =1+1"), hub, "");
@@ -89,11 +92,8 @@ class BooksIT {
         assertThat(hub.run("books export --csv --from yesterday").out().lines().filter(line -> line.contains("=1+1")))
                 .singleElement().asString().contains(",invoice,outside,").endsWith(",\"'=1+1\"");
 
-        try (LiveChain bitcoind = network.bitcoind()) {
-            bitcoind.call("invalidateblock", bitcoind.call("getbestblockhash").asText());
-            bitcoind.call("generateblock", "raw(6a)", List.of());
-            bitcoind.call("generateblock", "raw(6a)", List.of());
-        }
+        bitcoind.call("invalidateblock", bitcoind.call("getbestblockhash").asText());
+        bitcoind.call("generateblock", "raw(6a)", List.of());
         List<String> undone = List.of("withdrawal", "wallet_fee", "splice", "splice_fee");
         Await.holds("the reorganisation", Await.LIMIT,
                 () -> Collections.disjoint(Books.kinds(hub.node()).keySet(), undone));
@@ -140,7 +140,7 @@ class BooksIT {
             Cli.Result check = hub.run("books check");
             assertThat(check.status()).isOne();
             assertThat(check.out()).containsPattern("wallet: the books have .* \\(\\+1\\)\n")
-                    .containsPattern("x\\d: the books have 1,000,000,001 msat, and it holds 1,000,000,000 \\(-1\\)\n")
+                    .containsPattern("\\d: the books have 1,000,000,001 msat, and it holds 1,000,000,000 \\(-1\\)\n")
                     .endsWith("2 of 3 accounts do not agree\n");
         }
     }

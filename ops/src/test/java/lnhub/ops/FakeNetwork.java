@@ -2,13 +2,17 @@ package lnhub.ops;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import lnhub.actors.api.NetworkApi;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.NodeApi.GraphEdge;
 import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.chain.FeeRates;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
@@ -42,6 +46,13 @@ public record FakeNetwork(FakeNode node) implements NetworkApi {
     @Override
     public Map<ShortChannelId, String> peerAliases(Set<ShortChannelId> channels) {
         return channels.contains(FakeNode.SCID) ? Map.of(FakeNode.SCID, node.peerAlias) : Map.of();
+    }
+
+    @Override
+    public Map<ShortChannelId, FeeRates> feeRates() {
+        return IntStream.range(0, node.channelCount).boxed().collect(Collectors.toMap(
+                number -> FakeNode.channel(number).shortChannelId().orElseThrow(),
+                number -> new FeeRates(520 + number, OptionalLong.of(2_000 - number), number % 7 == 6)));
     }
 
     @Override

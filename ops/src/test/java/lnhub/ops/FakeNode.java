@@ -9,14 +9,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.ChainEventApi;
 import lnhub.actors.api.ChannelBackupApi;
-import lnhub.actors.api.EarningsApi;
 import lnhub.actors.api.ExperienceApi;
 import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.FundingApi;
 import lnhub.actors.api.HoldInvoiceApi;
+import lnhub.actors.api.HtlcEvent;
 import lnhub.actors.api.LedgerApi;
 import lnhub.actors.api.NetworkApi;
 import lnhub.actors.api.NodeApi;
@@ -25,6 +26,7 @@ import lnhub.actors.api.OfferApi;
 import lnhub.actors.api.OpeningApi;
 import lnhub.actors.api.PortraitApi;
 import lnhub.actors.api.PsbtApi;
+import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.RoutingApi;
 import lnhub.actors.api.SpliceApi;
 import lnhub.actors.api.TransactionApi;
@@ -70,6 +72,7 @@ public final class FakeNode implements NodeApi {
     /** In satoshi per 1000 weight units. */
     public volatile int mempoolMinimum = 253;
     public volatile boolean lacksEstimates;
+    public volatile int channelCount = 1;
     public volatile PaymentStatus paymentEnds = PaymentStatus.SUCCEEDED;
 
     private <T> CompletionStage<T> answer(T value) {
@@ -117,17 +120,25 @@ public final class FakeNode implements NodeApi {
         return new FakeTransactions(this);
     }
 
-    /** The same every day: a forward came by a channel that is gone, and went by the one that there is. */
+    /** A forward came by a channel that is gone, and went by the one that there is. */
     @Override
-    public EarningsApi earnings() {
-        return (from, to) -> answer(from + " to " + to, List.of(
-                new EarningsApi.Flow(ShortChannelId.of(104, 1, 0), true, 1, 1_001_100, 1_100),
-                new EarningsApi.Flow(SCID, false, 1, 1_000_000, 1_100)));
+    public RecentForwardsApi recentForwards() {
+        return new RecentForwardsApi() {
+            @Override
+            public CompletionStage<List<Forward>> latest(int forwards) {
+                return answer(List.of(new Forward(ShortChannelId.of(104, 1, 0), SCID, 1, 1_001_100, 1_000_000, TIME)));
+            }
+
+            @Override
+            public CompletionStage<List<Failures>> failures() {
+                return answer(List.of(new Failures(0x1007, HtlcEvent.Cause.INSUFFICIENT_BALANCE, SCID, 12)));
+            }
+        };
     }
 
     @Override
     public BooksApi books() {
-        throw new UnsupportedOperationException("the books are tested with real nodes");
+        return new FakeBooks(this);
     }
 
     @Override
@@ -295,11 +306,19 @@ public final class FakeNode implements NodeApi {
 
     @Override
     public CompletionStage<List<Channel>> channels() {
+        return answer(IntStream.range(0, channelCount).mapToObj(FakeNode::channel).toList());
+    }
+
+    /** The first is the node's usual one. Number 999 has eleven digits, and each fifth is offline. */
+    public static Channel channel(int number) {
         Limits limits = new Limits(144, 10_000, 354, 1_000_000_000, 1, 483);
-        return answer(List.of(new Channel(FUNDING, Optional.of(SCID), PEER, true, true, true, 1_000_000,
-                600_000_001, 399_000_000, 2_810, CommitmentFormat.ANCHORS, 1_124, 2_500, 5_000, 6_000, 7,
+        long moreMsat = number * (number == 999 ? 88_888_888_000L : 8_888_000L);
+        return new Channel(new OutPoint(FUNDING.txid(), FUNDING.index() + number),
+                Optional.of(ShortChannelId.of(SCID.blockHeight() + 877 * number, 1, 1)), PEER, number % 5 != 4, true,
+                true, 1_000_000 + 2 * moreMsat / 1000, 600_000_001 + moreMsat, 399_000_000 + moreMsat, 2_810,
+                CommitmentFormat.ANCHORS, 1_124, 2_500, 5_000, 6_000, 7,
                 List.of(new Htlc(false, 3, 999_999, HASH, 200, true, Optional.of(SCID))), limits, limits, 0,
-                Duration.ofSeconds(9), Duration.ofSeconds(8))));
+                Duration.ofSeconds(9), Duration.ofSeconds(8));
     }
 
     @Override

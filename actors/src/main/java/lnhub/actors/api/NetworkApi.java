@@ -3,6 +3,7 @@ package lnhub.actors.api;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.api.NodeApi.GraphEdge;
@@ -30,6 +31,18 @@ public interface NetworkApi {
 
     /** What the peers of these channels of ours call themselves, as far as gossip has told. */
     Map<ShortChannelId, String> peerAliases(Set<ShortChannelId> channels);
+
+    /** Of every open channel. */
+    Map<ShortChannelId, FeeRates> feeRates();
+
+    /**
+     * In millionths of the amount.
+     *
+     * @param theirsPpm empty until the peer has announced it
+     * @param pinned whether the fee engine leaves ours alone
+     */
+    record FeeRates(long oursPpm, OptionalLong theirsPpm, boolean pinned) {
+    }
 
     /**
      * Ends the connection, and undoes a permanent {@link NodeApi#connect}; refuses with FAILED_PRECONDITION when there

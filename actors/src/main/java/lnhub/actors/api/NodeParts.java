@@ -19,7 +19,7 @@ public interface NodeParts {
     AcceptorApi acceptors();
     ExperienceApi experience();
 
-    EarningsApi earnings();
+    RecentForwardsApi recentForwards();
 
     FeeApi fees();
 

@@ -24,6 +24,7 @@ import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.persistence.tables.ChannelPolicies;
 import lnhub.persistence.tables.FeeHistory;
 import lnhub.persistence.tables.FeeRounds;
+import lnhub.persistence.tables.ForwardFailures;
 import lnhub.persistence.tables.ForwardProgram;
 import lnhub.persistence.tables.ForwardingHistory;
 import lnhub.persistence.tables.PermanentPeerTable;
@@ -39,7 +40,7 @@ import lnhub.routing.forward.RelayPolicy;
 public record Tables(ForwardingHistory history, ChannelDirectory directory, ChannelClosings closings,
         ChannelPolicies policies, WalletTransactions transactions, TransactionLabels labels, ForwardProgram program,
         FeeRounds feeRounds, FeeHistory feeHistory, PermanentPeerTable permanentPeers, BookTables books,
-        Questions blocking) {
+        ForwardFailures failures, Questions blocking) {
     private static final int PAGE = 1_000;
     /** Forwards that tell which channels are busy. */
     private static final int LATELY = 20_000;
@@ -50,7 +51,7 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
                 new ChannelClosings(dataSource), new ChannelPolicies(dataSource),
                 new WalletTransactions(dataSource), new TransactionLabels(dataSource), new ForwardProgram(dataSource),
                 new FeeRounds(dataSource), new FeeHistory(dataSource), new PermanentPeerTable(dataSource),
-                BookTables.of(dataSource), new Questions(blocking));
+                BookTables.of(dataSource), new ForwardFailures(dataSource), new Questions(blocking));
     }
 
     /**

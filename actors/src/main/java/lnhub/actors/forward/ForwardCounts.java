@@ -3,6 +3,7 @@ package lnhub.actors.forward;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -11,10 +12,13 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lnhub.actors.api.FiguresApi.Carried;
 import lnhub.actors.api.FiguresApi.Failure;
 import lnhub.actors.api.FiguresApi.Fault;
+import lnhub.actors.api.HtlcEvent;
 import lnhub.persistence.journal.Durations;
+import lnhub.persistence.tables.ForwardFailures;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.ForwardRecord;
@@ -41,6 +45,9 @@ public final class ForwardCounts {
     private static final Failure UNREAD = new Failure(Fault.BEYOND, "unread");
     private static final Failure NO_SUCH_PAYMENT = new Failure(Fault.PAYER, "incorrect_or_unknown_payment_details");
     private static final Failure NO_ROOM = new Failure(Fault.HUB, "temporary_channel_failure");
+    /** Those two in BOLT 4. */
+    private static final int NO_SUCH_PAYMENT_CODE = 0x400f;
+    private static final int NO_ROOM_CODE = 0x1007;
 
     private final Function<ShortChannelId, Optional<NodeChannel>> channels;
     private final LongSupplier nanoTime;
@@ -49,6 +56,8 @@ public final class ForwardCounts {
     private final Durations durations = new Durations();
     private final Map<Origin.Forwarded, Long> began = bounded();
     private final Map<Asked, Reason> refused = bounded();
+    /** Not stored yet. Bounded by the reasons times our channels. */
+    private final Map<Reason, Long> unstored = new ConcurrentHashMap<>();
 
     /** An HTLC as far as a relay knows it. */
     private record Asked(Bytes32 paymentHash, long htlcId) {
@@ -58,7 +67,10 @@ public final class ForwardCounts {
     }
 
     /** @param wanted the channel that it was to go out by, if that is one of ours */
-    private record Reason(Failure failure, Optional<ChannelRef> wanted) {
+    private record Reason(Failure failure, Optional<ChannelRef> wanted, int code, HtlcEvent.Cause cause) {
+        Reason(Failure failure, Optional<ChannelRef> wanted, int code) {
+            this(failure, wanted, code, HtlcEvent.Cause.OTHER);
+        }
     }
 
     /** @param nanoTime a clock that only goes forward */
@@ -81,15 +93,26 @@ public final class ForwardCounts {
     // --- what happens ---
 
     /** The failure itself is encrypted for the payer before it is recorded. */
-    void chosen(Htlc.Received htlc, ShortChannelId named, Relay.Choice choice) {
+    void chosen(Htlc.Received htlc, ShortChannelId named, long amountMsat, Relay.Choice choice) {
         if (choice instanceof Relay.Choice.Decline decline) {
             Optional<NodeChannel> wanted = channels.apply(named);
             Fault fault = fault(decline.failure(), wanted);
             refused.put(Asked.of(htlc), new Reason(new Failure(fault, code(decline.failure())),
-                    wanted.map(NodeChannel::ref)));
+                    wanted.map(NodeChannel::ref), decline.failure().code(),
+                    decline.failure() instanceof FailureMessage.TemporaryChannelFailure ? cause(wanted, amountMsat)
+                            : HtlcEvent.Cause.OTHER));
         } else {
             refused.remove(Asked.of(htlc));
         }
+    }
+
+    /** Of a temporary_channel_failure, by the channel as it is now. One that is not shown has not woken up. */
+    public static HtlcEvent.Cause cause(Optional<NodeChannel> outgoing, long amountMsat) {
+        return outgoing.filter(NodeChannel::usable).map(channel ->
+                amountMsat > channel.policy().htlcMaximumMsat() ? HtlcEvent.Cause.ABOVE_MAXIMUM
+                        : channel.freeSlots() < 1 ? HtlcEvent.Cause.NO_SLOT
+                        : amountMsat > channel.sendableMsat() ? HtlcEvent.Cause.INSUFFICIENT_BALANCE
+                        : HtlcEvent.Cause.OTHER).orElse(HtlcEvent.Cause.PEER_OFFLINE);
     }
 
     private static Fault fault(FailureMessage failure, Optional<NodeChannel> wanted) {
@@ -151,6 +174,7 @@ public final class ForwardCounts {
                 began.remove(place(funded, htlcId));
                 Reason reason = reason(htlc, settlement);
                 failures.computeIfAbsent(reason.failure(), first -> new LongAdder()).increment();
+                unstored.merge(reason, 1L, Long::sum);
                 reason.wanted().map(carried::of).orElse(carried.others()).failed(reason.failure().fault());
             });
         }
@@ -164,12 +188,12 @@ public final class ForwardCounts {
         }
         if (settlement instanceof Settlement.FailedMalformed malformed && htlc.assignment().isEmpty()) {
             return new Reason(new Failure(Fault.PAYER, code(FailureMessage.ofMalformed(malformed.failureCode(),
-                    malformed.sha256OfOnion()))), Optional.empty());
+                    malformed.sha256OfOnion()))), Optional.empty(), malformed.failureCode());
         }
         return htlc.assignment().map(assignment -> switch (assignment) {
-            case Assignment.ToChannel to -> new Reason(UNREAD, Optional.of(to.outgoing()));
-            case Assignment.ToPayee here -> new Reason(NO_SUCH_PAYMENT, Optional.empty());
-        }).orElse(new Reason(NO_ROOM, Optional.empty()));
+            case Assignment.ToChannel to -> new Reason(UNREAD, Optional.of(to.outgoing()), 0);
+            case Assignment.ToPayee here -> new Reason(NO_SUCH_PAYMENT, Optional.empty(), NO_SUCH_PAYMENT_CODE);
+        }).orElse(new Reason(NO_ROOM, Optional.empty(), NO_ROOM_CODE, HtlcEvent.Cause.NO_SLOT));
     }
 
     // --- what was counted ---
@@ -189,6 +213,13 @@ public final class ForwardCounts {
     public Map<Failure, Long> failures() {
         return failures.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, count -> count.getValue().sum()));
+    }
+
+    /** The failures since the last call. Code 0 is of one that a later node has failed. */
+    public List<ForwardFailures.Count> takeUnstored() {
+        return List.copyOf(unstored.keySet()).stream().flatMap(reason -> Stream.ofNullable(unstored.remove(reason))
+                .map(times -> new ForwardFailures.Count(reason.code(), reason.cause().name(),
+                        reason.wanted().map(ChannelRef::value).orElse(Bytes32.ZEROES), times))).toList();
     }
 
     public Durations durations() {

@@ -22,7 +22,7 @@ public record NotingRelay(Relay rules, ForwardCounts counts) implements Relay {
     public Choice choose(Htlc.Received incoming, HopPayload.Forward payload, List<ChannelRef> refused,
             int blockHeight) {
         Choice choice = rules.choose(incoming, payload, refused, blockHeight);
-        counts.chosen(incoming, payload.shortChannelId(), choice);
+        counts.chosen(incoming, payload.shortChannelId(), payload.amountToForwardMsat(), choice);
         return choice;
     }
 

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import lnhub.actors.api.HtlcEvent;
 import lnhub.actors.api.HtlcEvent.What;
 import lnhub.actors.forward.ChannelRecords;
-import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.forward.ForwardCounts;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
@@ -142,16 +142,8 @@ public final class HtlcReports {
     private What.Refused refusal(FailureMessage failure, Optional<HtlcEvent.Htlc> outgoing) {
         return new What.Refused(failure.code(), outgoing
                 .filter(_ -> failure instanceof FailureMessage.TemporaryChannelFailure)
-                .map(htlc -> cause(channels.get(htlc.channel()), htlc.amountMsat())).orElse(HtlcEvent.Cause.OTHER));
-    }
-
-    /** As the channel is now, a moment after the refusal. One that is not shown has not woken up. */
-    static HtlcEvent.Cause cause(Optional<NodeChannel> outgoing, long amountMsat) {
-        return outgoing.filter(NodeChannel::usable).map(channel ->
-                amountMsat > channel.policy().htlcMaximumMsat() ? HtlcEvent.Cause.ABOVE_MAXIMUM
-                        : channel.freeSlots() < 1 ? HtlcEvent.Cause.NO_SLOT
-                        : amountMsat > channel.sendableMsat() ? HtlcEvent.Cause.INSUFFICIENT_BALANCE
-                        : HtlcEvent.Cause.OTHER).orElse(HtlcEvent.Cause.PEER_OFFLINE);
+                .map(htlc -> ForwardCounts.cause(channels.get(htlc.channel()), htlc.amountMsat()))
+                .orElse(HtlcEvent.Cause.OTHER));
     }
 
     // --- those of the peer's ---

@@ -131,6 +131,7 @@ import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.persistence.tables.BookChannels;
+import lnhub.persistence.tables.ForwardFailures;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.channel.commitment.ChannelSigner;
@@ -286,6 +287,15 @@ public final class NodeActors {
         InterruptedOpenings.release(system, tables, members, outside.wallet(), OPEN_WITHIN);
         SpliceLeases.releaseUnused(system, entities::channel, outside.wallet(), outside.view());
         shareWallet(share);
+        Reconciler.every(system, settings.tick(), "store the counts of failed HTLCs", this::storeFailures);
+    }
+
+    private CompletionStage<Void> storeFailures() {
+        List<ForwardFailures.Count> counts = directory.forwards().takeUnstored();
+        return counts.isEmpty() ? CompletableFuture.completedStage(null) : tables.ask(() -> {
+            tables.failures().add(counts, settings.clock().millis());
+            return null;
+        });
     }
 
     private NodeLedger ledger(KryoCodec codec) {

@@ -10,16 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import lnhub.actors.api.EarningsApi;
-import lnhub.actors.api.EarningsApi.Flow;
+import lnhub.actors.api.HtlcEvent;
 import lnhub.actors.api.NodeApi.Forward;
 import lnhub.actors.api.NodeApi.ForwardingPage;
 import lnhub.actors.api.NodeApi.ForwardingQuery;
+import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
 import lnhub.persistence.tables.ChannelDirectory;
+import lnhub.persistence.tables.ForwardFailures;
 import lnhub.persistence.tables.ForwardingHistory;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.units.Bytes32;
@@ -27,7 +28,7 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
 /** The forwarding history, with the names that the network has for our channels. */
-final class HistoryQueries implements EarningsApi {
+final class HistoryQueries implements RecentForwardsApi {
     private static final ShortChannelId UNKNOWN = new ShortChannelId(0);
     private static final int MAX_CHANNELS = 10_000;
 
@@ -49,30 +50,37 @@ final class HistoryQueries implements EarningsApi {
             if (incoming.isEmpty() != query.incoming().isEmpty() || outgoing.isEmpty() != query.outgoing().isEmpty()) {
                 return new ForwardingPage(List.of());
             }
-            Map<Bytes32, ShortChannelId> names = new HashMap<>();
-            List<Forward> page = new ArrayList<>();
-            for (ForwardingHistory.Forward row : services.tables().history()
-                    .page(fromMs, toMs, query.offset(), query.limit(), incoming, outgoing)) {
-                page.add(new Forward(name(row.incomingChannel(), names), name(row.outgoingChannel(), names),
-                        row.incomingHtlc(), row.amountInMsat(), row.amountOutMsat(),
-                        Instant.ofEpochMilli(row.resolvedMs())));
-            }
-            return new ForwardingPage(List.copyOf(page));
+            return new ForwardingPage(named(services.tables().history()
+                    .page(fromMs, toMs, query.offset(), query.limit(), incoming, outgoing)));
         });
     }
 
+    private List<Forward> named(List<ForwardingHistory.Forward> rows) throws SQLException {
+        Map<Bytes32, ShortChannelId> names = new HashMap<>();
+        List<Forward> forwards = new ArrayList<>();
+        for (ForwardingHistory.Forward row : rows) {
+            forwards.add(new Forward(name(row.incomingChannel(), names), name(row.outgoingChannel(), names),
+                    row.incomingHtlc(), row.amountInMsat(), row.amountOutMsat(),
+                    Instant.ofEpochMilli(row.resolvedMs())));
+        }
+        return List.copyOf(forwards);
+    }
+
     @Override
-    public CompletionStage<List<Flow>> flows(Instant from, Instant to) {
-        long fromMs = Refusals.read("from", from, HistoryQueries::millis);
-        long toMs = Refusals.read("to", to, HistoryQueries::millis);
+    public CompletionStage<List<Forward>> latest(int forwards) {
+        return services.tables().ask(() -> named(services.tables().history().latest(forwards)));
+    }
+
+    @Override
+    public CompletionStage<List<Failures>> failures() {
         return services.tables().ask(() -> {
             Map<Bytes32, ShortChannelId> names = new HashMap<>();
-            List<Flow> flows = new ArrayList<>();
-            for (ForwardingHistory.Flow row : services.tables().history().flows(fromMs, toMs)) {
-                flows.add(new Flow(name(row.channel(), names), row.incoming(), row.forwards(), row.amountMsat(),
-                        row.feeMsat()));
+            List<Failures> failures = new ArrayList<>();
+            for (ForwardFailures.Count row : services.tables().failures().lastDay(services.facts().clock().millis())) {
+                failures.add(new Failures(row.code(), HtlcEvent.Cause.valueOf(row.cause()), name(row.channel(), names),
+                        row.times()));
             }
-            return List.copyOf(flows);
+            return List.copyOf(failures);
         });
     }
 

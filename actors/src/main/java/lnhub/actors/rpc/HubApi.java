@@ -13,7 +13,6 @@ import lnhub.actors.api.AcceptorApi;
 import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.ChainEventApi;
 import lnhub.actors.api.ChannelBackupApi;
-import lnhub.actors.api.EarningsApi;
 import lnhub.actors.api.ExperienceApi;
 import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.FiguresApi;
@@ -29,6 +28,7 @@ import lnhub.actors.api.OpeningApi;
 import lnhub.actors.api.PluginApi;
 import lnhub.actors.api.PortraitApi;
 import lnhub.actors.api.PsbtApi;
+import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.RoutingApi;
 import lnhub.actors.api.SpliceApi;
 import lnhub.actors.api.TransactionApi;
@@ -147,7 +147,7 @@ public final class HubApi implements NodeApi {
     }
 
     @Override
-    public EarningsApi earnings() {
+    public RecentForwardsApi recentForwards() {
         return history;
     }
 

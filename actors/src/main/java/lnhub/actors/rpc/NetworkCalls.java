@@ -17,8 +17,10 @@ import lnhub.actors.api.NodeApi.GraphEdge;
 import lnhub.actors.api.NodeApi.GraphNode;
 import lnhub.actors.api.NodeApi.Policy;
 import lnhub.actors.api.NodePortrait;
+import lnhub.actors.chain.FeeRates;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.funding.UnpublishedFunding;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
@@ -36,6 +38,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.units.VisibleText;
+import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.routing.graph.Graph;
 import lnhub.routing.graph.Node;
 
@@ -117,6 +120,18 @@ final class NetworkCalls implements NetworkApi {
                     .ifPresent(told -> aliases.put(channel, VisibleText.alias(told.alias())));
         }
         return aliases;
+    }
+
+    @Override
+    public Map<ShortChannelId, FeeRates> feeRates() {
+        NodeChannels all = services.channels().all();
+        Map<ShortChannelId, FeeRates> rates = new HashMap<>();
+        all.all().forEach(channel -> rates.put(channel.shortChannelId(), new FeeRates(
+                channel.policy().feeProportionalMillionths(),
+                services.network().peerUpdates().apply(channel.shortChannelId()).stream()
+                        .mapToLong(ChannelUpdate::feeProportionalMillionths).findFirst(),
+                all.isPinned(channel.ref()))));
+        return rates;
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import lnhub.actors.api.HtlcEvent;
+import lnhub.actors.forward.ForwardCounts;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.rpc.TestStates;
 import lnhub.routing.forward.RelayPolicy;
@@ -19,6 +20,6 @@ class RefusalCauseTest {
         NodeChannel channel = new NodeChannel(TestStates.ref(1), TestStates.params(1), TestStates.output(1),
                 TestStates.id(1),
                 Optional.empty(), usable, sendableMsat, slots, new RelayPolicy(0, 0, 40, 1, maximumMsat));
-        assertThat(HtlcReports.cause(Optional.of(channel), 500)).isEqualTo(cause);
+        assertThat(ForwardCounts.cause(Optional.of(channel), 500)).isEqualTo(cause);
     }
 }

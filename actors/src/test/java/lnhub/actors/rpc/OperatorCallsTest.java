@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.LongStream;
-import lnhub.actors.api.EarningsApi;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.NodeApi.Forward;
 import lnhub.actors.api.NodeApi.ForwardingQuery;
@@ -168,9 +167,7 @@ class OperatorCallsTest {
             assertRefused(hub.api.forwardingHistory(new ForwardingQuery(Instant.EPOCH, TestHub.NOW, 0, 50_001,
                     Set.of(), Set.of())),
                     Code.INVALID_ARGUMENT, "limit must be 1 to 50000");
-            assertThat(TestHub.get(hub.api.earnings().flows(TestHub.NOW, TestHub.NOW.plusSeconds(1))))
-                    .containsExactlyInAnyOrder(new EarningsApi.Flow(TestStates.id(1), true, 1, 1_100, 100),
-                            new EarningsApi.Flow(TestStates.id(2), false, 1, 1_000, 100));
+            assertThat(TestHub.get(hub.api.recentForwards().latest(2))).containsExactly(forward(0), forward(1));
             var report = TestHub.get(hub.api.feeReport());
             assertThat(List.of(report.dayFeesMsat(), report.weekFeesMsat(), report.monthFeesMsat()))
                     .containsExactly(300L, 1_500L, 2_500L);

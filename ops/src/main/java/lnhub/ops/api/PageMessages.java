@@ -1,71 +1,46 @@
 package lnhub.ops.api;
 
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import lnhub.actors.api.EarningsApi.Flow;
-import lnhub.actors.api.HtlcEvent.Htlc;
+import lnhub.actors.api.BooksApi;
+import lnhub.actors.api.NetworkApi;
 import lnhub.actors.api.NodeApi.Channel;
 import lnhub.actors.api.NodeApi.PendingChannel;
 import lnhub.actors.api.NodeApi.PendingState;
-import lnhub.actors.api.SpliceApi;
 import lnhub.ops.hubrpc.OverviewResponse;
-import lnhub.ops.hubrpc.PageChannel;
 import lnhub.ops.hubrpc.PageDay;
 import lnhub.ops.hubrpc.PageFinding;
 import lnhub.ops.hubrpc.PageLive;
 import lnhub.ops.hubrpc.PageOnChain;
-import lnhub.ops.hubrpc.PageRefusals;
 import lnhub.ops.hubrpc.PageSecond;
 import lnhub.ops.hubrpc.PageSums;
 import lnhub.ops.hubrpc.PageWallet;
 import lnhub.ops.page.Checkup;
+import lnhub.ops.page.Earned;
 import lnhub.ops.page.Finding;
-import lnhub.ops.page.LatelyEarned.Earned;
-import lnhub.ops.page.LatelyEarned.Sum;
 import lnhub.ops.page.LiveForwards;
-import lnhub.ops.page.RefusalWords;
+import lnhub.protocol.books.Totals;
 import lnhub.protocol.channel.enforcement.PendingClaim;
-import lnhub.protocol.units.ShortChannelId;
 
 /** What the page shows of the whole node, in its messages. However large the node is, they stay below 150 KB. */
 final class PageMessages {
     private static final int MOST_CHANNELS = 200;
     private static final int MOST_ON_CHAIN = 50;
-    private static final int MOST_REASONS = 8;
-    private static final ShortChannelId UNKNOWN = new ShortChannelId(0);
 
-    private final Earned earned;
-    private final Function<Set<ShortChannelId>, Map<ShortChannelId, String>> aliases;
-
-    /** Refused payments that have these in common. */
-    private record Reason(String why, ShortChannelId channel) {
+    private PageMessages() {
     }
 
-    /** @param aliases what the peers of channels call themselves */
-    PageMessages(Earned earned, Function<Set<ShortChannelId>, Map<ShortChannelId, String>> aliases) {
-        this.earned = earned;
-        this.aliases = aliases;
-    }
-
-    OverviewResponse overview(Checkup.Facts facts, List<Finding> findings, LiveForwards.Seen seen, long nowMs) {
+    static OverviewResponse.Builder overview(Checkup.Facts facts, List<Finding> findings, LiveForwards.Seen seen,
+            Earned earned, NetworkApi network) {
         List<Channel> all = facts.channels().orElse(List.of());
-        List<Channel> shown = mostEarned(all, earned, MOST_CHANNELS);
-        List<Map.Entry<Reason, Long>> reasons = reasons(seen.refusals());
-        Map<ShortChannelId, String> names = aliases.apply(Stream.concat(shown.stream().map(PageMessages::id),
-                reasons.stream().map(reason -> reason.getKey().channel())).collect(Collectors.toSet()));
-        var message = OverviewResponse.newBuilder().setAtMs(nowMs)
+        List<Channel> shown = PageChannels.mostEarned(all, earned, MOST_CHANNELS);
+        var message = OverviewResponse.newBuilder()
                 .addAllFindings(findings.stream().map(PageMessages::finding).toList()).setLive(live(seen))
-                .addAllDays(days(earned, flow -> true)).setAll(sums(all))
-                .addAllChannels(shown.stream().map(channel -> channel(channel, earned, names)).toList())
-                .addAllRefusals(reasons.stream().map(reason -> refusals(reason, names)).toList())
+                .setAll(sums(all))
+                .addAllChannels(shown.stream().map(PageChannels.of(shown, earned, network)::open).toList())
                 .addAllMembers(facts.members().stream().map(MemberMessages::one).toList());
         int height = facts.info().map(info -> {
             message.setAlias(info.alias()).setNetwork(info.network()).setBlockHeight(info.blockHeight());
@@ -76,28 +51,7 @@ final class PageMessages {
         facts.wallet().ifPresent(wallet -> message.setWallet(PageWallet.newBuilder()
                 .setConfirmed(wallet.confirmedSat()).setUnconfirmed(wallet.unconfirmedSat())
                 .setPromisedSatPerVbyte((int) wallet.promisedSatPerVbyte())));
-        return message.build();
-    }
-
-    private static ShortChannelId id(Channel channel) {
-        return channel.shortChannelId().orElse(UNKNOWN);
-    }
-
-    static List<Channel> mostEarned(List<Channel> all, Earned earned, int most) {
-        return all.stream().sorted(Comparator.comparingLong((Channel channel) -> earned.of(channel).feeMsat())
-                .thenComparingLong(Channel::capacitySat).reversed().thenComparing(PageMessages::id)).limit(most)
-                .toList();
-    }
-
-    static PageChannel channel(Channel channel, Earned earned, Map<ShortChannelId, String> names) {
-        Sum sum = earned.of(channel);
-        List<SpliceApi.Candidate> candidates = channel.splices().candidates();
-        return PageChannel.newBuilder().setChanId(id(channel).value()).setPubKey(channel.remoteNodeId().toHex())
-                .setPeerAlias(names.getOrDefault(id(channel), "")).setActive(channel.active())
-                .setCapacity(channel.capacitySat()).setLocal(ChannelMessages.netLocalMsat(channel) / 1000)
-                .setRemote(ChannelMessages.netRemoteMsat(channel) / 1000).setHtlcs(channel.htlcs().size())
-                .setForwards(sum.forwards()).setFeeMsat(sum.feeMsat())
-                .setSpliceCapacity(candidates.isEmpty() ? 0 : candidates.getLast().capacitySat()).build();
+        return message;
     }
 
     /** Of all channels: whatever was left out of the list is in it. */
@@ -110,13 +64,13 @@ final class PageMessages {
                 .setHtlcs(all.stream().mapToInt(channel -> channel.htlcs().size()).sum()).build();
     }
 
-    /** What forwards have earned that went out by some channels. */
-    static List<PageDay> days(Earned earned, Predicate<Flow> wanted) {
-        return earned.days().stream().map(day -> {
-            List<Flow> out = day.flows().stream().filter(flow -> !flow.incoming() && wanted.test(flow)).toList();
-            return PageDay.newBuilder().setDate(day.date().toString())
-                    .setForwards(out.stream().mapToLong(Flow::forwards).sum())
-                    .setFeeMsat(out.stream().mapToLong(Flow::feeMsat).sum()).build();
+    /** What forwards have earned that left by some accounts, on each of the last days. */
+    static List<PageDay> days(List<BooksApi.Day> sums, LocalDate today) {
+        return today.minusDays(Earned.DAYS - 1).datesUntil(today.plusDays(1)).map(date -> {
+            Totals.Flow out = sums.stream().filter(day -> day.date().equals(date)).map(BooksApi.Day::totals)
+                    .reduce(Totals.ZERO, Totals::plus).out();
+            return PageDay.newBuilder().setDate(date.toString()).setForwards(out.forwards())
+                    .setFeeMsat(out.feeMsat()).build();
         }).toList();
     }
 
@@ -131,24 +85,6 @@ final class PageMessages {
                         .setSettled(second.settled()).setFailed(second.failed()).build()).toList()).build();
     }
 
-    // --- what failed ---
-
-    private static List<Map.Entry<Reason, Long>> reasons(List<LiveForwards.Refusal> refusals) {
-        Map<Reason, Long> times = refusals.stream().map(refusal -> new Reason(
-                RefusalWords.of(refusal.code(), refusal.cause()),
-                refusal.outgoing().map(Htlc::channel).orElse(UNKNOWN)))
-                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-        return times.entrySet().stream().sorted(Comparator
-                .comparingLong((Map.Entry<Reason, Long> reason) -> reason.getValue()).reversed()
-                .thenComparing(reason -> reason.getKey().channel())).limit(MOST_REASONS).toList();
-    }
-
-    private static PageRefusals refusals(Map.Entry<Reason, Long> reason, Map<ShortChannelId, String> names) {
-        return PageRefusals.newBuilder().setWhy(reason.getKey().why()).setTimes(reason.getValue().intValue())
-                .setChanId(reason.getKey().channel().value())
-                .setPeerAlias(names.getOrDefault(reason.getKey().channel(), "")).build();
-    }
-
     // --- on chain ---
 
     private static PageOnChain onChain(PendingChannel channel, int height) {
@@ -157,9 +93,9 @@ final class PageMessages {
                 .setPubKey(channel.remoteNodeId().toHex())
                 .setAmount(opening ? channel.capacitySat() : channel.limboSat());
         return switch (channel.state()) {
-            case OPENING -> message.setWhat("Opens when its funding is deep enough").setUntilHeight(
+            case OPENING -> message.setWhat("Opening: waiting for confirmations").setUntilHeight(
                     channel.confirmationsNeeded() == 0 ? 0 : height + channel.confirmationsNeeded()).build();
-            case WAITING_CLOSE -> message.setWhat("Closes when a block has its last transaction").build();
+            case WAITING_CLOSE -> message.setWhat("Closing: waiting for a confirmation").build();
             case FORCE_CLOSING -> forceClosing(message, channel.claims(), height);
         };
     }
@@ -169,13 +105,13 @@ final class PageMessages {
         OptionalInt matures = waiting.stream().mapToInt(PendingClaim::fromHeight).filter(from -> from > height + 1)
                 .max();
         if (matures.isPresent()) {
-            return message.setWhat("Closed by force, and locked for a while").setUntilHeight(matures.getAsInt())
+            return message.setWhat("Force closed: our funds are timelocked").setUntilHeight(matures.getAsInt())
                     .build();
         }
-        String why = claims.isEmpty() ? "all of it is taken" : waiting.isEmpty()
-                ? "our transactions wait for a block" : waiting.stream().allMatch(PendingClaim::overBudget)
-                ? "waits for lower fees" : "waits for a coin that pays the fee";
-        return message.setWhat("Closed by force; " + why).setUntilHeight(claims.stream().map(PendingClaim::deadline)
+        String why = claims.isEmpty() ? "everything is swept" : waiting.isEmpty()
+                ? "our sweeps are unconfirmed" : waiting.stream().allMatch(PendingClaim::overBudget)
+                ? "waiting for lower fees" : "waiting for a UTXO to pay the fee";
+        return message.setWhat("Force closed: " + why).setUntilHeight(claims.stream().map(PendingClaim::deadline)
                 .flatMap(Optional::stream).mapToInt(Integer::intValue).min().orElse(0)).build();
     }
 }

@@ -2,29 +2,42 @@ package lnhub.ops.api;
 
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.NodeApi.Channel;
+import lnhub.actors.api.NodeApi.Forward;
 import lnhub.actors.api.NodeApi.NodeInfo;
 import lnhub.actors.api.NodeApi.PendingChannel;
 import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.NodeApi.WalletBalance;
 import lnhub.actors.api.NodeMember;
+import lnhub.actors.api.RecentForwardsApi;
+import lnhub.actors.services.Refusals;
+import lnhub.ops.hubrpc.ChannelTableRequest;
+import lnhub.ops.hubrpc.ChannelTableResponse;
 import lnhub.ops.hubrpc.OverviewRequest;
 import lnhub.ops.hubrpc.OverviewResponse;
+import lnhub.ops.hubrpc.PageDay;
+import lnhub.ops.hubrpc.PageFeeEngine;
 import lnhub.ops.hubrpc.PageGrpc;
 import lnhub.ops.hubrpc.StoryRequest;
 import lnhub.ops.hubrpc.StoryResponse;
 import lnhub.ops.page.Checkup;
+import lnhub.ops.page.Earned;
 import lnhub.ops.page.Kept;
-import lnhub.ops.page.LatelyEarned;
-import lnhub.ops.page.LatelyEarned.Earned;
 import lnhub.ops.page.LiveForwards;
+import lnhub.protocol.books.Account;
+import lnhub.protocol.books.Totals;
 
 /**
  * What the page shows that the hub serves itself. All who look get one answer, made at most once a second; what the
@@ -34,6 +47,8 @@ final class PageService extends PageGrpc.PageImplBase {
     /** Less than a process needs that does not answer: what it has to say is shown the next time. */
     static final long PATIENCE_MS = 1_500;
     private static final long ALL_MS = 4_000;
+    private static final List<Integer> PROFIT_DAYS = List.of(1, 30, 365);
+    private static final List<Integer> TABLE_DAYS = List.of(Earned.DAYS, 30, 365, 0);
 
     private final NodeApi node;
     private final InstantSource clock = InstantSource.system();
@@ -44,8 +59,17 @@ final class PageService extends PageGrpc.PageImplBase {
     private final Kept<WalletBalance> wallet;
     private final Kept<List<Channel>> channels;
     private final Kept<List<PendingChannel>> pending;
-    private final Kept<Earned> earned;
+    /** By the number of days, 0 for all time. */
+    private final Map<Integer, Kept<Earned>> earned;
+    private final Kept<Profits> profits;
+    private final Kept<List<Forward>> forwards;
+    private final Kept<List<RecentForwardsApi.Failures>> failed;
+    private final Kept<PageFeeEngine> feeEngine;
     private final Kept<OverviewResponse> overview;
+
+    /** The node's totals of {@link #PROFIT_DAYS} and of all time, and its last days. */
+    private record Profits(List<Totals> totals, List<PageDay> days) {
+    }
 
     PageService(NodeApi node, ProcessControl process) {
         this.node = node;
@@ -56,7 +80,14 @@ final class PageService extends PageGrpc.PageImplBase {
         this.wallet = Kept.light(node::walletBalance, System::nanoTime);
         this.channels = Kept.heavy(node::channels, System::nanoTime);
         this.pending = Kept.heavy(node::pendingChannels, System::nanoTime);
-        this.earned = Kept.heavy(new LatelyEarned(node::earnings, clock)::ask, System::nanoTime);
+        this.earned = TABLE_DAYS.stream().collect(Collectors.toMap(days -> days, days -> Kept.heavy(() -> node.books()
+                .report(Optional.of(firstOf(days)).filter(_ -> days > 0), Optional.empty()).thenApply(Earned::of),
+                System::nanoTime)));
+        this.profits = Kept.heavy(this::profits, System::nanoTime);
+        this.forwards = Kept.light(() -> node.recentForwards().latest(PageRouting.FORWARDS), System::nanoTime);
+        this.failed = Kept.heavy(() -> node.recentForwards().failures(), System::nanoTime);
+        this.feeEngine = Kept.heavy(() -> node.fees().overview().thenApply(new PageRouting(node.network())::feeEngine),
+                System::nanoTime);
         this.overview = Kept.light(this::look, System::nanoTime);
     }
 
@@ -77,18 +108,55 @@ final class PageService extends PageGrpc.PageImplBase {
         CompletableFuture<Optional<WalletBalance>> balance = wallet.get(PATIENCE_MS);
         CompletableFuture<Optional<List<Channel>>> open = channels.get(PATIENCE_MS);
         CompletableFuture<Optional<List<PendingChannel>>> others = pending.get(PATIENCE_MS);
-        CompletableFuture<Optional<Earned>> fees = earned.get(PATIENCE_MS);
-        return CompletableFuture.allOf(self, processes, balance, open, others, fees).thenApply(done -> {
-            var facts = new Checkup.Facts(self.join(), processes.join().orElse(List.of()), open.join(),
-                    others.join().orElse(List.of()), balance.join(), failures());
-            return new PageMessages(fees.join().orElse(Earned.NOTHING), node.network()::peerAliases)
-                    .overview(facts, checkup.findings(facts), seen, clock.millis());
-        });
+        CompletableFuture<Optional<Profits>> profit = profits.get(PATIENCE_MS);
+        CompletableFuture<Optional<Earned>> fees = earned.get(Earned.DAYS).get(PATIENCE_MS);
+        CompletableFuture<Optional<List<Forward>>> latest = forwards.get(PATIENCE_MS);
+        CompletableFuture<Optional<List<RecentForwardsApi.Failures>>> lost = failed.get(PATIENCE_MS);
+        CompletableFuture<Optional<PageFeeEngine>> engine = feeEngine.get(PATIENCE_MS);
+        return CompletableFuture.allOf(self, processes, balance, open, others, profit, fees, latest, lost, engine)
+                .thenApply(done -> {
+                    var facts = new Checkup.Facts(self.join(), processes.join().orElse(List.of()), open.join(),
+                            others.join().orElse(List.of()), balance.join(), failures());
+                    PageRouting routing = new PageRouting(node.network());
+                    OverviewResponse.Builder message = PageMessages.overview(facts, checkup.findings(facts), seen,
+                                    fees.join().orElse(Earned.NOTHING), node.network()).setAtMs(clock.millis())
+                            .addAllForwards(routing.forwards(latest.join().orElse(List.of())))
+                            .addAllRefusals(routing.failures(lost.join().orElse(List.of()), true))
+                            .addAllFailures(routing.failures(lost.join().orElse(List.of()), false));
+                    profit.join().ifPresent(known -> message.addAllDays(known.days())
+                            .addAllProfits(known.totals().stream().map(BookMessages::totals).toList()));
+                    engine.join().ifPresent(message::setFeeEngine);
+                    return message.build();
+                });
+    }
+
+    /** Of so many days that end with today. */
+    private LocalDate firstOf(int days) {
+        return LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).minusDays(days - 1);
+    }
+
+    private CompletionStage<Profits> profits() {
+        LocalDate today = firstOf(1);
+        return node.books().totalsSince(Stream.concat(PROFIT_DAYS.stream().map(this::firstOf),
+                Stream.of(LocalDate.EPOCH)).toList()).thenCompose(totals -> node.books()
+                .days(Set.of(Account.NODE), firstOf(Earned.DAYS), today)
+                .thenApply(days -> new Profits(totals, PageMessages.days(days, today))));
     }
 
     private List<String> failures() {
-        return Stream.of(info, members, wallet, channels, pending, earned).flatMap(part -> part.failure().stream())
-                .toList();
+        return Stream.of(info, members, wallet, channels, pending, profits, earned.get(Earned.DAYS), forwards, failed,
+                feeEngine).flatMap(part -> part.failure().stream()).toList();
+    }
+
+    /** Without the books, as during an upgrade, it has the open channels. */
+    @Override
+    public void channelTable(ChannelTableRequest request, StreamObserver<ChannelTableResponse> caller) {
+        Answers.one(caller, () -> {
+            Refusals.check(earned.containsKey(request.getDays()), "days must be one of " + TABLE_DAYS);
+            return earned.get(request.getDays()).get(ALL_MS).thenCombine(channels.get(ALL_MS), (figures, open) ->
+                    PageChannels.of(open.orElseThrow(this::notYet), figures.orElse(Earned.NOTHING), node.network())
+                            .all(open.get()));
+        }, rows -> PageTable.page(rows, request));
     }
 
     @Override
@@ -98,10 +166,12 @@ final class PageService extends PageGrpc.PageImplBase {
 
     private CompletionStage<StoryResponse> tell(Predicate<Channel> wanted) {
         CompletableFuture<Optional<NodeInfo>> self = info.get(PATIENCE_MS);
-        CompletableFuture<Optional<Earned>> fees = earned.get(PATIENCE_MS);
+        CompletableFuture<Optional<Earned>> fees = earned.get(Earned.DAYS).get(PATIENCE_MS);
         return CompletableFuture.allOf(self, fees).thenCombine(channels.get(ALL_MS), (done, open) -> new PageStories(
-                node.network(), node.fees(), open.orElseThrow(this::notYet).stream().filter(wanted).toList(),
+                node.network(), node.fees(), node.books(),
+                open.orElseThrow(this::notYet).stream().filter(wanted).toList(),
                 self.join().map(NodeInfo::blockHeight).orElse(0)))
-                .thenCompose(stories -> stories.tell(fees.join().orElse(Earned.NOTHING), live.look().refusals()));
+                .thenCompose(stories -> stories.tell(fees.join().orElse(Earned.NOTHING), live.look().refusals(),
+                        firstOf(1)));
     }
 }

@@ -1,8 +1,8 @@
 package lnhub.ops.api;
 
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.HtlcEvent;
 import lnhub.actors.api.NetworkApi;
@@ -25,7 +26,7 @@ import lnhub.ops.hubrpc.PagePolicy;
 import lnhub.ops.hubrpc.PageRefusal;
 import lnhub.ops.hubrpc.StoryRequest;
 import lnhub.ops.hubrpc.StoryResponse;
-import lnhub.ops.page.LatelyEarned.Earned;
+import lnhub.ops.page.Earned;
 import lnhub.ops.page.LiveForwards.Refusal;
 import lnhub.ops.page.RefusalWords;
 import lnhub.protocol.crypto.PublicKey;
@@ -36,7 +37,7 @@ import lnhub.protocol.units.ShortChannelId;
  *
  * @param channels all with one peer
  */
-record PageStories(NetworkApi network, FeeApi fees, List<Channel> channels, int height) {
+record PageStories(NetworkApi network, FeeApi fees, BooksApi books, List<Channel> channels, int height) {
     private static final int MOST_CHANNELS = 50;
     private static final int MOST_HTLCS = 50;
     private static final int MOST_REFUSALS = 20;
@@ -51,31 +52,39 @@ record PageStories(NetworkApi network, FeeApi fees, List<Channel> channels, int 
         return channel -> channel.remoteNodeId().equals(peer);
     }
 
-    CompletionStage<StoryResponse> tell(Earned earned, List<Refusal> refusals) {
+    CompletionStage<StoryResponse> tell(Earned earned, List<Refusal> refusals, LocalDate today) {
         if (channels.isEmpty()) {
             throw new Refused(Refused.Code.NOT_FOUND, "No such channel is open.");
         }
         Set<ShortChannelId> ids = channels.stream().flatMap(channel -> channel.ids().stream())
                 .collect(Collectors.toSet());
-        Map<ShortChannelId, String> names = network.peerAliases(ids);
-        List<CompletableFuture<PageChannelStory>> told = PageMessages.mostEarned(channels, earned, MOST_CHANNELS)
-                .stream().map(channel -> edge(channel).thenApply(edge -> channel(channel, edge, earned, names))
-                        .toCompletableFuture()).toList();
-        return CompletableFuture.allOf(told.toArray(CompletableFuture[]::new)).thenCombine(samples(), (done, samples) ->
-                StoryResponse.newBuilder().setPubKey(channels.getFirst().remoteNodeId().toHex())
-                        .setPeerAlias(names.values().stream().findFirst().orElse("")).setBlockHeight(height)
+        PageChannels rows = PageChannels.of(channels, earned, network);
+        List<Channel> shown = PageChannels.mostEarned(channels, earned, MOST_CHANNELS);
+        List<CompletableFuture<PageChannelStory>> told = shown.stream().map(channel -> edge(channel)
+                .thenApply(edge -> channel(channel, edge, rows)).toCompletableFuture()).toList();
+        CompletableFuture<List<BooksApi.Day>> days = orNone(books.days(shown.stream()
+                .flatMap(channel -> earned.account(channel).stream()).collect(Collectors.toSet()),
+                today.minusDays(Earned.DAYS - 1), today));
+        return CompletableFuture.allOf(Stream.concat(told.stream(), Stream.of(days)).toArray(CompletableFuture[]::new))
+                .thenCombine(samples(), (done, samples) -> StoryResponse.newBuilder()
+                        .setPubKey(channels.getFirst().remoteNodeId().toHex())
+                        .setPeerAlias(rows.aliases().values().stream().findFirst().orElse("")).setBlockHeight(height)
                         .addAllChannels(told.stream().map(CompletableFuture::join).toList())
-                        .addAllDays(PageMessages.days(earned, flow -> ids.contains(flow.channel())))
+                        .addAllDays(PageMessages.days(days.join(), today))
                         .addAllFeeSamples(FeeMessages.samples(samples))
                         .addAllRefusals(refusals.reversed().stream().filter(refusal -> concerns(refusal, ids))
                                 .limit(MOST_REFUSALS).map(PageStories::refusal).toList()).build());
     }
 
-    /** The rest is told even while the database is away. */
     private CompletionStage<List<FeeApi.Sample>> samples() {
-        return channels.getFirst().shortChannelId().filter(_ -> channels.size() == 1).map(fees::samples)
-                .orElse(CompletableFuture.completedFuture(List.of())).exceptionally(_ -> List.of())
-                .toCompletableFuture().completeOnTimeout(List.of(), PageService.PATIENCE_MS, TimeUnit.MILLISECONDS);
+        return orNone(channels.getFirst().shortChannelId().filter(_ -> channels.size() == 1).map(fees::samples)
+                .orElse(CompletableFuture.completedFuture(List.of())));
+    }
+
+    /** The rest is told even while the database is away. */
+    private static <T> CompletableFuture<List<T>> orNone(CompletionStage<List<T>> rows) {
+        return rows.exceptionally(_ -> List.of()).toCompletableFuture()
+                .completeOnTimeout(List.of(), PageService.PATIENCE_MS, TimeUnit.MILLISECONDS);
     }
 
     /** What both ends ask for; nothing when the network does not know the channel. */
@@ -87,16 +96,13 @@ record PageStories(NetworkApi network, FeeApi fees, List<Channel> channels, int 
         }
     }
 
-    private static PageChannelStory channel(Channel channel, Optional<GraphEdge> edge, Earned earned,
-            Map<ShortChannelId, String> names) {
-        var message = PageChannelStory.newBuilder().setChannel(PageMessages.channel(channel, earned, names))
+    private static PageChannelStory channel(Channel channel, Optional<GraphEdge> edge, PageChannels rows) {
+        var message = PageChannelStory.newBuilder().setChannel(rows.open(channel))
                 .setChannelPoint(Messages.outPoint(channel.channelPoint()))
                 .setCommitmentType(ChannelMessages.commitmentType(channel.format()).name())
                 .setOpenedHeight(channel.ids().stream().findFirst().map(ShortChannelId::blockHeight).orElse(0))
                 .setSent(channel.sentMsat() / 1000).setReceived(channel.receivedMsat() / 1000)
-                .setBrought(earned.days().stream().flatMap(day -> day.flows().stream()).filter(flow -> flow.incoming()
-                        && channel.ids().contains(flow.channel()))
-                        .mapToLong(flow -> flow.forwards()).sum())
+                .setBrought(rows.earned().of(channel).totals().in().forwards())
                 .setConnectedPercent(channel.lifetime().isZero() ? 100
                         : (int) (100 * channel.uptime().toMillis() / Math.max(1, channel.lifetime().toMillis())))
                 .addAllHtlcs(channel.htlcs().stream().sorted(Comparator.comparingInt(Htlc::cltvExpiry))

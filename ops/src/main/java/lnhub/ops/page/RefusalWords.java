@@ -13,22 +13,22 @@ public final class RefusalWords {
     private static final int UPDATE = 0x1000;
 
     private static final Map<Integer, String> WORDS = Map.ofEntries(
-            Map.entry(FURTHER_ON, "Refused by a node further on"),
-            Map.entry(UPDATE | 7, "The channel could not take it just then"),
+            Map.entry(FURTHER_ON, "Failed by a later node"),
+            Map.entry(UPDATE | 7, "Temporary channel failure"),
             Map.entry(PERM | 8, "The channel is closing"),
-            Map.entry(PERM | 10, "The hub has no such channel, or its peer is away"),
-            Map.entry(UPDATE | 11, "Smaller than the channel carries"),
-            Map.entry(UPDATE | 12, "Paid less than our fee: the sender may know an older one"),
-            Map.entry(UPDATE | 13, "Left the hub too few blocks: the sender may know an older setting"),
-            Map.entry(UPDATE | 14, "Came too close to its deadline"),
-            Map.entry(UPDATE | 20, "The channel is switched off"),
-            Map.entry(21, "Its deadline is too far away"),
-            Map.entry(NODE | 2, "The hub had too much to do, or had just started"),
-            Map.entry(PERM | 15, "Meant for this node, which has no such invoice"),
-            Map.entry(18, "Meant for this node, with another deadline than agreed"),
-            Map.entry(19, "Meant for this node, with another amount than agreed"),
-            Map.entry(PERM | 22, "What the sender had written for the hub made no sense"),
-            Map.entry(23, "Meant for this node, and its other parts did not come"));
+            Map.entry(PERM | 10, "Unknown next peer"),
+            Map.entry(UPDATE | 11, "Below the minimum HTLC size"),
+            Map.entry(UPDATE | 12, "Fee too low"),
+            Map.entry(UPDATE | 13, "CLTV delta too small"),
+            Map.entry(UPDATE | 14, "Expiry too soon"),
+            Map.entry(UPDATE | 20, "The channel is disabled"),
+            Map.entry(21, "Expiry too far"),
+            Map.entry(NODE | 2, "The hub was overloaded or starting"),
+            Map.entry(PERM | 15, "Unknown or refused invoice"),
+            Map.entry(18, "Payment to us with a wrong expiry"),
+            Map.entry(19, "Payment to us with a wrong amount"),
+            Map.entry(PERM | 22, "Invalid onion payload"),
+            Map.entry(23, "Multi-part payment timed out"));
 
     private RefusalWords() {
     }
@@ -36,16 +36,16 @@ public final class RefusalWords {
     public static String of(int code, HtlcEvent.Cause cause) {
         return switch (cause) {
             case OTHER -> of(code);
-            case PEER_OFFLINE -> "The next peer is offline, or its channel is not in use";
-            case ABOVE_MAXIMUM -> "Larger than the channel carries";
-            case NO_SLOT -> "Too many payments under way";
-            case INSUFFICIENT_BALANCE -> "Not enough balance on our side";
+            case PEER_OFFLINE -> "The next peer is offline";
+            case ABOVE_MAXIMUM -> "Above the maximum HTLC size";
+            case NO_SLOT -> "No free HTLC slot";
+            case INSUFFICIENT_BALANCE -> "Insufficient balance";
         };
     }
 
     /** @param code may be any: other nodes make them, too */
     public static String of(int code) {
-        return (code & BADONION) != 0 ? "What the sender had written for the hub could not be read"
+        return (code & BADONION) != 0 ? "Invalid onion"
                 : WORDS.getOrDefault(code, String.format("Failure code %#06x of BOLT 4", code));
     }
 }

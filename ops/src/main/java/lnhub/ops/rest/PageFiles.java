@@ -25,7 +25,7 @@ final class PageFiles {
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8", "css", "text/css",
             "js", "text/javascript", "svg", "image/svg+xml");
     private static final Map<String, byte[]> FILES = Stream.of("index.html", "page.css", "page.js", "dom.js",
-            "charts.js", "show.js", "story.js", "icon.svg").collect(Collectors.toUnmodifiableMap(
+            "charts.js", "show.js", "story.js", "table.js", "icon.svg").collect(Collectors.toUnmodifiableMap(
                     name -> name.equals("index.html") ? "/" : FOLDER + name, PageFiles::read));
     /** Nothing but these files runs or is shown, and nobody puts the page into one of his own. */
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "

@@ -28,11 +28,15 @@ import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.ListChannelsRequest;
 import lnhub.ops.lnrpc.WalletBalanceRequest;
 import lnhub.ops.lnrpc.WalletBalanceResponse;
+import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the page shows is what the API says, and browsers of this machine see it at once. */
 @Timeout(60)
@@ -95,9 +99,43 @@ class PageServiceTest {
         assertThat(overview.path("wallet").path("confirmed").asLong()).isEqualTo(wallet.getConfirmedBalance());
         assertThat(overview.path("wallet").path("promised_sat_per_vbyte").asInt()).isEqualTo(7);
         assertThat(overview.path("members")).hasSize(2);
+        assertThat(overview.path("profits").findValuesAsText("profit_msat"))
+                .containsExactly("-3900", "28000", "396500", "1095000");
+        assertThat(overview.at("/forwards/0/fee_msat").asLong()).isEqualTo(1_100);
+        assertThat(overview.at("/failures/0/why").asText()).isEqualTo("Insufficient balance");
+        assertThat(overview.at("/fee_engine/decided/0/last_decision/after/fee_rate_ppm").asInt()).isEqualTo(520);
         assertThat(overview.path("on_chain")).hasSize(3).first().satisfies(closing ->
                 assertThat(closing.path("until_height").asInt()).isEqualTo(260));
         assertThat(overview.path("findings").path(0).path("needed").asBoolean()).isTrue();
+    }
+
+    /** Of 60 open channels and 3 closed ones. A channel's block is 103 and 877 times its number. */
+    @ParameterizedTest
+    @CsvSource({
+        "'', 63, 0, 103",
+        "sort=profit&ascending=true, 63, 0, 54477",
+        "sort=local&offset=25, 63, 25, 29921",
+        "sort=id&offset=9999, 63, 50, 10627",
+        "sort=their_rate, 63, 0, 103",
+        "show=closed, 3, 0, 52723",
+        "show=offline, 12, 0, 3611",
+        "show=pinned, 8, 0, 5365",
+        "search=+GONE, 3, 0, 52723",
+        "search=1857:1:1, 1, 0, 1857"})
+    void theTableSortsSearchesAndPages(String query, int count, int offset, int firstBlock) throws Exception {
+        node.channelCount = 60;
+        JsonNode table = get(200, "/hub/channels?days=14&" + query);
+        assertThat(table.path("count").asInt()).isEqualTo(count);
+        assertThat(table.path("offset").asInt()).isEqualTo(offset);
+        assertThat(table.path("channels")).hasSize(Math.min(25, count - offset));
+        assertThat(new ShortChannelId(table.at("/channels/0/chan_id").asLong()).blockHeight()).isEqualTo(firstBlock);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sort=colour", "show=some", "days=2"})
+    void theTableNamesWhatItDoesNotKnow(String query) throws Exception {
+        assertThat(get(400, "/hub/channels?" + query).path("message").asText())
+                .startsWith(query.split("=")[0] + " must be one of");
     }
 
     @Test
@@ -114,7 +152,7 @@ class PageServiceTest {
             assertThat(channel.path("theirs").isNull()).isTrue();
             assertThat(channel.path("connected_percent").asInt()).isEqualTo(88);
             assertThat(channel.path("commitment_type").asText()).isEqualTo("ANCHORS");
-            assertThat(story.path("refusals").path(0).path("why").asText()).contains("no such invoice");
+            assertThat(story.path("refusals").path(0).path("why").asText()).isEqualTo("Unknown or refused invoice");
             assertThat(story.path("refusals").path(0).path("amount").asLong()).isEqualTo(70);
         }
         get(404, "/hub/channel/5");

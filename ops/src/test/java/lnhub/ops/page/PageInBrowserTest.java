@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The page in a Chromium without a window, whose clock runs ahead whenever it waits for nothing but time. */
 @Tag("ci")
@@ -48,11 +50,32 @@ class PageInBrowserTest {
             }, 590000);
             """;
 
+    /** Uses the table, and tells the page around it each step's first row and what does not fit. */
+    private static final String USE_TABLE = """
+            const told = [];
+            const one = selector => document.querySelector(selector);
+            const type = (selector, value) => {
+              one(selector).value = value;
+              one(selector).dispatchEvent(new Event('input', {bubbles: true}));
+            };
+            const look = () => {
+              const tooWide = [...document.querySelectorAll('html, .scroll, .figures dd, td.number')]
+                  .filter(each => each.scrollWidth > each.clientWidth + 1).map(each => each.className || each.tagName);
+              told.push([innerWidth, document.querySelectorAll('#channels tr').length, one('.by-id').textContent,
+                one('.by-local').textContent, one('#others').textContent.split('.')[0], ...tooWide].join(' '));
+              parent.document.body.dataset.told = told.join('|');
+            };
+            [() => one('[data-sort=local]').click(), () => one('#next').click(), () => type('#find', '1857x1'),
+              () => { type('#find', ''); type('#show', 'closed'); }, () => { }]
+                .forEach((step, i) => setTimeout(() => { look(); step(); }, 5000 * (i + 1)));
+            """;
+
     @TempDir
     private Path folder;
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final AtomicInteger looks = new AtomicInteger();
     private HttpServer address;
+    private volatile String script = LOOK;
 
     private static FakeNode node(String peerAlias) {
         FakeNode node = new FakeNode();
@@ -81,14 +104,15 @@ class PageInBrowserTest {
     private void pass(HttpExchange asked, ApiServer to) throws IOException {
         try (asked) {
             if (asked.getRequestURI().getPath().equals("/look.js")) {
-                answer(asked, "text/javascript", LOOK);
+                answer(asked, "text/javascript", script);
                 return;
             }
             HttpResponse<String> told = client.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:"
                     + to.restAddress().getPort() + asked.getRequestURI())).build(),
                     HttpResponse.BodyHandlers.ofString());
             told.headers().firstValue("content-security-policy").ifPresent(policy ->
-                    asked.getResponseHeaders().set("Content-Security-Policy", policy));
+                    asked.getResponseHeaders().set("Content-Security-Policy",
+                            policy.replace("frame-ancestors 'none'", "frame-ancestors 'self'")));
             answer(asked, told.headers().firstValue("content-type").orElseThrow(),
                     told.body().replace("</head>", "<script src=\"look.js\"></script></head>"));
         } catch (InterruptedException e) {
@@ -105,6 +129,10 @@ class PageInBrowserTest {
 
     /** The page after ten minutes, 390 pixels wide. */
     private String open(String fragment) throws Exception {
+        return open(fragment, OPEN_MS);
+    }
+
+    private String open(String fragment, int openMs) throws Exception {
         Optional<Path> browser = Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":"))
                 .flatMap(path -> NAMES.stream().map(name -> Path.of(path, name))).filter(Files::isExecutable)
                 .findFirst();
@@ -112,7 +140,7 @@ class PageInBrowserTest {
         Path dom = folder.resolve("dom.html");
         Process process = new ProcessBuilder(Stream.of(browser.get().toString(), "--headless=new", "--no-sandbox",
                 "--disable-gpu", "--user-data-dir=" + folder.resolve("profile"), "--window-size=390,900",
-                "--virtual-time-budget=" + OPEN_MS, "--dump-dom",
+                "--virtual-time-budget=" + openMs, "--dump-dom",
                 "http://127.0.0.1:" + address.getAddress().getPort() + "/" + fragment).toList())
                 .redirectError(ProcessBuilder.Redirect.DISCARD).redirectOutput(dom.toFile()).start();
         if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
@@ -128,8 +156,8 @@ class PageInBrowserTest {
             address.createContext("/", asked -> pass(asked, server));
             String page = open("#channel/" + FakeNode.SCID.value());
             assertThat(page).contains("2 things need you.", "Process 10.0.0.2:25520 does not answer.",
-                    ">596,530<", ">399,000<", ">15.4<", "Came in by it", "&lt;img src=x onerror=",
-                    "Fee rate: from 400 to 520 millionths", "Our balance: from 600,000 to 150,000 sat",
+                    ">596,530<", ">399,000<", ">15.4<", "Incoming, 14 days", "&lt;img src=x onerror=",
+                    "Fee rate: from 400 to 520 ppm", "Our balance: from 600,000 to 150,000 sat",
                     "Earned by day: 325 sat in all");
             assertThat(page).doesNotContain("<img", "data-taken");
             String[] look = page.substring(page.indexOf("data-look=\"") + 11).split("\"", 2)[0].split(" ");
@@ -142,7 +170,8 @@ class PageInBrowserTest {
     void goesOnWhenAnotherProcessAnswers() throws Exception {
         try (ApiServer dies = serve(node("as the first tells")); ApiServer lives = serve(node("as the other tells"))) {
             address.createContext("/", asked -> {
-                int look = asked.getRequestURI().getPath().endsWith("overview") ? looks.incrementAndGet() : 0;
+                int look = asked.getRequestURI().getPath().endsWith("overview") ? looks.incrementAndGet()
+                        : looks.get();
                 if (look > 2 && look < 10) {
                     asked.close();
                 } else {
@@ -151,6 +180,30 @@ class PageInBrowserTest {
             });
             assertThat(open("")).contains("as the other tells", "2 things need you.")
                     .doesNotContain("as the first tells");
+        }
+    }
+
+    /** In a frame, since Chromium makes no window narrower than 500 pixels. */
+    @ParameterizedTest
+    @ValueSource(ints = {390, 1_280})
+    void aThousandChannelsAreSortedSearchedAndPagedAndFit(int width) throws Exception {
+        FakeNode node = node("a peer with 32 bytes of an alias");
+        node.channelCount = 1_000;
+        script = USE_TABLE;
+        try (ApiServer server = serve(node)) {
+            address.createContext("/", asked -> pass(asked, server));
+            address.createContext("/frame", asked -> {
+                try (asked) {
+                    answer(asked, "text/html", "<iframe src='/' width=" + width + " height=900></iframe>");
+                }
+            });
+            String told = open("frame", 30_000).replaceAll("(?s).*data-told=\"(.*?)\".*", "$1");
+            assertThat(told.split("\\|")).containsExactly(
+                    width + " 25 103x1x1 596,530 1 to 25 of 1,003",
+                    width + " 25 876226x1x1 88,800,595,642 1 to 25 of 1,003",
+                    width + " 25 854301x1x1 9,253,442 26 to 50 of 1,003",
+                    width + " 1 1857x1x1 614,306 1 to 1 of 1",
+                    width + " 3 877103x1x1 \u2013 1 to 3 of 3");
         }
     }
 }

@@ -47,7 +47,7 @@ export function live(told, now) {
   const svg = drawing(byId('live'), ['good', 'bad'], ['two minutes ago', 'one minute', 'now']);
   svg.children[0].setAttribute('d', bars(settled, settled.map(() => 0), most, 0));
   svg.children[1].setAttribute('d', bars(failed, settled, most, 0));
-  byId('live').firstChild.textContent = top > 0 ? `${number(top)} a second` : 'nothing yet';
+  byId('live').firstChild.textContent = top > 0 ? `${number(top)} a second` : 'counted while this page is open';
   const sum = values => values.reduce((all, value) => all + value, 0);
   svg.setAttribute('aria-label', `${sum(settled)} settled and ${sum(failed)} failed in two minutes`);
   return {settled: rate(sum(settled.slice(-10)) / 10), failed: rate(sum(failed.slice(-10)) / 10)};
@@ -96,8 +96,8 @@ export function feeHistory(samples, capacity) {
   const best = Math.max(1, ...earned);
   const axis = [moment(from), `${moment(from + earned.length * DAY_MS)}, UTC`];
   return [
-    ['Fee rate', 'line', steps(samples, ppm, dearest, x), `${number(dearest)} millionths`,
-      `from ${number(ppm(samples[0]))} to ${number(ppm(samples.at(-1)))} millionths`],
+    ['Fee rate', 'line', steps(samples, ppm, dearest, x), `${number(dearest)} ppm`,
+      `from ${number(ppm(samples[0]))} to ${number(ppm(samples.at(-1)))} ppm`],
     ['Our balance', 'line', steps(samples, balance, capacity, x), `${number(capacity)} sat`,
       `from ${number(balance(samples[0]))} to ${number(balance(samples.at(-1)))} sat`],
     ['Earned by day', 'good', bars(earned, earned.map(() => 0), best, 4), `${fee(Math.max(...earned))} sat`,

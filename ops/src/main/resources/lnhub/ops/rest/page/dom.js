@@ -61,11 +61,15 @@ export const number = value => whole.format(value);
 export const rate = value => value === 0 ? '0' : value < 10 ? tenths.format(value) : whole.format(value);
 
 /** Of millisatoshi: fees are small. */
-export const fee = msat => msat === 0 ? '0' : msat < 100_000 ? tenths.format(msat / 1000) : whole.format(msat / 1000);
+export const fee = msat => msat === 0 ? '0' : (Math.abs(msat) < 100_000 ? tenths : whole).format(msat / 1000);
 
 export const count = (many, one, several) => `${number(many)} ${many === 1 ? one : several}`;
 
 export const time = ms => new Date(ms).toLocaleTimeString('en-GB');
+
+/** The time alone if it is of today. */
+export const moment = ms => new Date(ms).toDateString() === new Date().toDateString() ? time(ms)
+    : new Date(ms).toLocaleString('en-GB', {dateStyle: 'medium', timeStyle: 'short'});
 
 /** What a peer calls itself, or the beginning of its key. */
 export const peer = (alias, key) => alias || `${key.slice(0, 12)}...`;

@@ -1,6 +1,7 @@
 import {byId, make, say} from './dom.js';
 import {overview} from './show.js';
 import {show} from './story.js';
+import {start} from './table.js';
 
 const EVERY_MS = 2_000;
 const HIDDEN_MS = 20_000;
@@ -8,7 +9,6 @@ const AGAIN_MS = 1_000;
 const PATIENCE_MS = 8_000;
 const KEPT = 'macaroon';
 
-let last = null;
 let answeredAt = Date.now();
 let timer = 0;
 
@@ -29,6 +29,8 @@ async function ask(path) {
   return told;
 }
 
+const loadTable = start(ask);
+
 function letIn(allowed) {
   byId('door').hidden = allowed;
   byId('content').hidden = !allowed;
@@ -36,11 +38,10 @@ function letIn(allowed) {
 
 function closed(why) {
   sessionStorage.removeItem(KEPT);
-  last = null;
   letIn(false);
   delete document.body.dataset.state;
   byId('findings').replaceChildren();
-  say(byId('verdict'), 'Who are you?');
+  say(byId('verdict'), 'A macaroon is needed.');
   say(byId('refused'), why);
 }
 
@@ -51,7 +52,7 @@ function silent(failure) {
     document.body.dataset.state = 'silent';
     say(byId('verdict'), 'The hub does not answer.');
     byId('findings').replaceChildren(make('li', '', make('b', '', `For ${seconds} seconds.`), ' ',
-      make('span', '', `See whether it runs. This page goes on asking. (${failure.message})`)));
+      make('span', '', `Check that it runs. This page keeps trying. (${failure.message})`)));
   }
 }
 
@@ -59,10 +60,10 @@ async function look() {
   clearTimeout(timer);
   let pause = document.hidden ? HIDDEN_MS : EVERY_MS;
   try {
-    last = await ask('hub/overview');
+    const [told] = await Promise.all([ask('hub/overview'), loadTable()]);
     answeredAt = Date.now();
     letIn(true);
-    overview(last, +last.at_ms);
+    overview(told, +told.at_ms);
   } catch (failure) {
     if (failure instanceof Refused) {
       closed(failure.message);
@@ -85,7 +86,7 @@ async function tell() {
   try {
     show(await ask(`hub/${wanted}`), wanted);
   } catch (failure) {
-    say(byId('story-title'), 'There is nothing to tell');
+    say(byId('story-title'), 'Not available');
     byId('told').replaceChildren(make('p', '', failure.message));
   }
   if (!story.open) {
@@ -96,7 +97,7 @@ async function tell() {
 /** Whoever has a macaroon that may do more could lose the node's money with it, and the page only looks. */
 function enter(bytes) {
   if (/write|generate/.test(String.fromCharCode(...bytes))) {
-    say(byId('refused'), 'This macaroon may do more than look. Take readonly.macaroon instead.');
+    say(byId('refused'), 'This macaroon can change things. Use readonly.macaroon instead.');
     return;
   }
   sessionStorage.setItem(KEPT, Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join(''));
@@ -121,7 +122,6 @@ byId('file').addEventListener('change', async event => {
     enter(new Uint8Array(await file.arrayBuffer()));
   }
 });
-byId('find').addEventListener('input', () => overview(last, +last.at_ms));
 byId('story').addEventListener('close', () => {
   if (location.hash) {
     history.replaceState(null, '', location.pathname);

@@ -1,9 +1,9 @@
 import * as charts from './charts.js';
-import {blocks, byId, count, fee, list, make, number, peer, say} from './dom.js';
+import {blocks, byId, count, fee, list, make, moment, number, peer, say} from './dom.js';
 
 const sat = value => `${number(value)} sat`;
 
-const FEW = 12;
+const PERIODS = ['Today', 'Last 30 days', 'Last 365 days', 'All time'];
 
 /** A short channel id as block, transaction and output (BOLT 7). */
 export function scid(id, separator = 'x') {
@@ -36,15 +36,15 @@ function figures(told, live) {
   say(byId('rate'), live.settled);
   say(byId('failed'), `${live.failed} failed`);
   say(byId('half'), settled ? `${number(told.live.half_ms)} ms` : '\u2013');
-  say(byId('slow'), settled ? `95 % within ${number(told.live.slow_ms)} ms` : 'no forwards yet');
+  say(byId('slow'), settled ? `95 % within ${number(told.live.slow_ms)} ms` : 'none in the last two minutes');
   say(byId('today'), today ? fee(+today.fee_msat) : '\u2013');
-  say(byId('forwards'), today ? `sat by ${count(+today.forwards, 'forward', 'forwards')}` : '');
+  say(byId('forwards'), today ? `sat from ${count(+today.forwards, 'forward', 'forwards')}` : '');
   say(byId('local'), number(all.local));
   say(byId('open'), `sat in ${count(all.active, 'channel', 'channels')}`);
   say(byId('remote'), number(all.remote));
-  say(byId('under-way'), `sat, ${number(all.htlcs)} under way`);
+  say(byId('under-way'), `sat, ${count(all.htlcs, 'HTLC', 'HTLCs')} pending`);
   say(byId('wallet'), wallet ? number(wallet.confirmed) : '\u2013');
-  say(byId('unconfirmed'), wallet && +wallet.unconfirmed > 0 ? `sat, ${number(wallet.unconfirmed)} more to confirm`
+  say(byId('unconfirmed'), wallet && +wallet.unconfirmed > 0 ? `sat, ${number(wallet.unconfirmed)} unconfirmed`
       : 'sat on chain');
   say(byId('promised'), wallet ? `pays force closes up to ${wallet.promised_sat_per_vbyte} sat/vB` : '');
 }
@@ -60,45 +60,18 @@ export function liquidity(bar, channel) {
   bar.children[1].style.width = share(moving);
 }
 
-function row(channel) {
-  const link = make('a', 'channel', make('span', 'peer'), make('span', 'number ours'), make('span', 'bar'),
-    make('span', 'number theirs'), make('span', 'number'), make('span', 'number earned'));
-  link.href = `#channel/${channel.chan_id}`;
-  return make('li', '', link);
+function profits(told) {
+  list(byId('profits'), told.profits.map((totals, i) => ({name: PERIODS[i], totals})), period => period.name,
+    period => make('div', '', make('dt', '', period.name), make('dd', ''), make('dd', 'soft'), make('dd', 'soft')),
+    (item, {totals}) => {
+      const [, profit, earned, costs] = item.children;
+      say(profit, fee(+totals.profit_msat));
+      profit.classList.toggle('loss', +totals.profit_msat < 0);
+      say(earned, `sat, of ${fee(+totals.fee_earned_msat)} in fees`);
+      say(costs, `less ${fee(+totals.rebalancing_msat)} for rebalancing and `
+          + `${fee(+totals.chain_fee_msat + +totals.lost_msat)} on chain`);
+    });
 }
-
-/** Also where it stands in a story. */
-export function channels(place, all) {
-  list(place, all, channel => channel.chan_id, row, (item, channel) => {
-    const cells = item.firstChild.children;
-    item.firstChild.classList.toggle('away', !channel.active);
-    say(cells[0], peer(channel.peer_alias, channel.pub_key) + (channel.active ? '' : ' (away)')
-        + (+channel.splice_capacity ? ` (splicing to ${number(channel.splice_capacity)})` : ''));
-    item.firstChild.title = `channel ${scid(channel.chan_id)}`;
-    say(cells[1], number(channel.local));
-    liquidity(cells[2], channel);
-    say(cells[3], number(channel.remote));
-    say(cells[4], number(channel.forwards));
-    say(cells[5], fee(+channel.fee_msat));
-  });
-}
-
-function allChannels(told) {
-  const find = byId('find');
-  find.hidden = told.channels.length <= FEW;
-  const wanted = find.hidden ? '' : find.value.trim().toLowerCase();
-  const found = told.channels.filter(channel =>
-    `${channel.peer_alias} ${channel.pub_key} ${channel.chan_id} ${scid(channel.chan_id)} ${scid(channel.chan_id, ':')}`
-        .toLowerCase().includes(wanted));
-  channels(byId('channels'), found);
-  const others = told.all.channels - told.channels.length;
-  const rest = others > 0 ? `The ${number(told.channels.length)} that earned most in ${told.days.length} days. `
-      + `${count(others, 'other', 'others')} with ${sat(told.all.capacity - sum(told.channels, 'capacity'))}.` : '';
-  say(byId('others'), told.channels.length === 0 ? 'There is none.' : found.length === 0 ? 'No peer is called so.'
-      : rest || `What they earned in ${told.days.length} days, in satoshi.`);
-}
-
-const sum = (all, name) => all.reduce((total, one) => total + +one[name], 0);
 
 /** Lines with a figure at their end; one that says so when there are none. */
 export function lines(place, all, key, fill, none) {
@@ -111,38 +84,66 @@ export function lines(place, all, key, fill, none) {
   });
 }
 
-function refusals(told) {
-  lines(byId('refusals'), told.refusals, refusal => `${refusal.why} ${refusal.chan_id}`, refusal => ({
-    what: refusal.why, figure: `${number(refusal.times)}\u00d7`,
-    more: refusal.chan_id === '0' ? '' : `to ${refusal.peer_alias || 'channel ' + scid(refusal.chan_id)}`}),
-  'None since somebody looks.');
+const named = (alias, id) => alias || (id === '0' ? 'a closed channel' : scid(id));
+
+function latest(told) {
+  lines(byId('latest'), told.forwards.map((forward, i) => ({...forward, i})), forward => forward.i, forward => ({
+    what: `${named(forward.peer_alias_in, forward.chan_id_in)} \u2192 `
+        + named(forward.peer_alias_out, forward.chan_id_out),
+    figure: sat(forward.amount), more: `${moment(+forward.at_ms)}, fee ${fee(+forward.fee_msat)} sat`}),
+  'No forwards yet.');
+}
+
+function failures(told) {
+  lines(byId('refusals'), told.failures, failure => failure.why, failure => ({
+    what: failure.why, figure: number(failure.times),
+    more: failure.chan_id === '0' ? '' : `most often to ${named(failure.peer_alias, failure.chan_id)}`}),
+  'No failures in the last 24 hours.');
+}
+
+const MODES = {off: 'Off: fees are set by hand', suggest: 'Suggests fees, and changes none', auto: 'Sets fees'};
+
+function engine({fee_engine: state}) {
+  const all = !state ? [] : [
+    {what: MODES[state.mode], figure: state.mode === 'off' ? '' : `${number(state.pinned)} pinned`,
+      more: +state.last_round_ms ? `last round ${moment(+state.last_round_ms)}` : ''},
+    {what: state.rebalance ? 'Rebalancing, last 24 hours' : 'Rebalancing is off',
+      figure: state.rebalance ? `${fee(+state.rebalance_spent_msat)} sat` : '',
+      more: state.rebalance ? `of a budget of ${fee(+state.rebalance_budget_msat)} sat` : ''},
+    ...state.decided.map(({peer_alias: alias, chan_id: id, last_decision: last}) => ({
+      what: named(alias, id), figure: `${number(last.before.fee_rate_ppm)} \u2192 ${number(last.after.fee_rate_ppm)} ppm`,
+      more: `${last.applied ? 'set' : 'suggested'} ${moment(+last.at_ms)}: `
+          + last.rules.map(rule => rule.name.toLowerCase().replaceAll('_', ' ')).join(', ')}))];
+  lines(byId('engine'), all, line => all.indexOf(line), line => line, 'Not available.');
 }
 
 function chain(told) {
   lines(byId('chain'), told.on_chain, line => line.channel_point, line => ({
     what: line.what, figure: sat(line.amount), more: peer('', line.pub_key) + (line.until_height > 0
         ? `, until block ${number(line.until_height)}, ${blocks(line.until_height - told.block_height)}` : '')}),
-  'No channel opens or closes.');
+  'No channel is opening or closing.');
 }
 
-const STATES = {JOINING: 'joins', UP: 'runs', LEAVING: 'leaves', UNREACHABLE: 'does not answer'};
+const STATES = {JOINING: 'joining', UP: 'up', LEAVING: 'leaving', UNREACHABLE: 'unreachable'};
 
 function members(told) {
   lines(byId('members'), told.members, member => member.address, ({address, state, answers, hosted, load}) => ({
-    what: `${address} ${STATES[state]}${answers ? ', and tells you this' : ''}`,
+    what: `${address}: ${STATES[state]}${answers ? ' (serves this page)' : ''}`,
     figure: hosted ? count(hosted.channels, 'channel', 'channels') : '',
-    more: [hosted && hosted.moving > 0 ? `${count(hosted.moving, 'part moves', 'parts move')} to another process` : '',
-      load ? `${count(load.connections, 'peer', 'peers')}, ${load.processors.toFixed(1)} processors busy, `
-          + `last write to the database ${number(load.journal_lag_ms)} ms` : ''].filter(Boolean).join('; ')}),
-  'The hub does not tell.');
+    more: [hosted && hosted.moving > 0 ? `${count(hosted.moving, 'shard', 'shards')} moving` : '',
+      load ? `${count(load.connections, 'peer', 'peers')}, ${load.processors.toFixed(1)} cores busy, `
+          + `last database write ${number(load.journal_lag_ms)} ms` : ''].filter(Boolean).join('; ')}),
+  'Not available.');
 }
 
 export function overview(told, now) {
   verdict(told);
   figures(told, charts.live(told.live, now));
   charts.days(byId('days'), told.days);
-  allChannels(told);
-  refusals(told);
+  profits(told);
+  latest(told);
+  failures(told);
+  engine(told);
   chain(told);
   members(told);
 }

@@ -107,3 +107,12 @@ CREATE TABLE IF NOT EXISTS forwarding_deleted (
   incoming_channel VARBINARY(32) PRIMARY KEY,
   to_ms BIGINT NOT NULL
 );
+-- How many incoming HTLCs have failed in each hour since 1970, for one day. The channel is where they were to go.
+CREATE TABLE IF NOT EXISTS forward_failure (
+  hour_number INTEGER NOT NULL,
+  code INTEGER NOT NULL,
+  cause VARCHAR(32) NOT NULL,
+  channel VARBINARY(32) NOT NULL,
+  times BIGINT NOT NULL,
+  PRIMARY KEY (hour_number, code, cause, channel)
+);

@@ -1,0 +1,39 @@
+package lnhub.ops.page;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import lnhub.actors.api.BooksApi;
+import lnhub.actors.api.NodeApi;
+import lnhub.protocol.books.Account;
+import lnhub.protocol.transactions.OutPoint;
+
+/**
+ * What the books say of the channels in a period that ends today.
+ *
+ * @param accounts by each channel's latest funding
+ */
+public record Earned(BooksApi.Report report, Map<OutPoint, Account> accounts) {
+    /** Of the charts, and of the channels in an overview. */
+    public static final int DAYS = 14;
+    public static final Earned NOTHING =
+            of(new BooksApi.Report(LocalDate.EPOCH, LocalDate.EPOCH, Map.of(), Map.of(), List.of()));
+
+    public static Earned of(BooksApi.Report report) {
+        Map<OutPoint, Account> accounts = new HashMap<>();
+        // An opening that was given up may have named the output of an open channel.
+        report.names().forEach((account, name) -> accounts.merge(name.label().funding(), account,
+                (first, second) -> name.closed() ? first : second));
+        return new Earned(report, accounts);
+    }
+
+    public Optional<Account> account(NodeApi.Channel channel) {
+        return Optional.ofNullable(accounts.get(channel.channelPoint()));
+    }
+
+    public BooksApi.Figures of(NodeApi.Channel channel) {
+        return account(channel).map(report::of).orElse(BooksApi.Figures.ZERO);
+    }
+}
