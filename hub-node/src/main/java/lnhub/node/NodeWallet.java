@@ -71,7 +71,8 @@ final class NodeWallet {
 
     private Wallet open(Runnable takenOver) throws Exception {
         return switch (config.chain().wallet()) {
-            case SEED -> SeedWallet.open(chain, seed.walletAccount(network.isMainnet()), network.bitcoin(),
+            case SEED -> SeedWallet.open(chain, seed.walletAccount(network.isMainnet()),
+                    Optional.of(seed.taprootAccount(network.isMainnet())), network.bitcoin(),
                     () -> seedMade.map(day -> BirthHeight.of(chain, day)).orElse(0),
                     store("seed", "wallet.dat", takenOver),
                     TransactionLog.open(new WalletTransactions(tables), InstantSource.system(), changed),

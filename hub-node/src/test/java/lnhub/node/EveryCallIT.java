@@ -18,15 +18,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import lnhub.ops.chainrpc.ChainKitGrpc;
 import lnhub.ops.chainrpc.ChainNotifierGrpc;
 import lnhub.ops.command.NodeClient;
+import lnhub.ops.hubrpc.BooksGrpc;
 import lnhub.ops.hubrpc.HubGrpc;
 import lnhub.ops.hubrpc.OffersGrpc;
+import lnhub.ops.hubrpc.PageGrpc;
+import lnhub.ops.hubrpc.SplicesGrpc;
 import lnhub.ops.invoicesrpc.InvoicesGrpc;
 import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.StateGrpc;
 import lnhub.ops.peersrpc.PeersGrpc;
 import lnhub.ops.routerrpc.RouterGrpc;
+import lnhub.ops.signrpc.SignerGrpc;
 import lnhub.ops.verrpc.VersionerGrpc;
 import lnhub.ops.walletrpc.WalletKitGrpc;
 import org.junit.jupiter.api.Tag;
@@ -55,7 +60,8 @@ class EveryCallIT {
                 WalletKitGrpc.getServiceDescriptor(), InvoicesGrpc.getServiceDescriptor(),
                 ChainNotifierGrpc.getServiceDescriptor(), PeersGrpc.getServiceDescriptor(),
                 StateGrpc.getServiceDescriptor(), VersionerGrpc.getServiceDescriptor(), HubGrpc.getServiceDescriptor(),
-                OffersGrpc.getServiceDescriptor())
+                OffersGrpc.getServiceDescriptor(), SplicesGrpc.getServiceDescriptor(), BooksGrpc.getServiceDescriptor(),
+                ChainKitGrpc.getServiceDescriptor(), SignerGrpc.getServiceDescriptor(), PageGrpc.getServiceDescriptor())
                 .map(ServiceDescriptor::getMethods).flatMap(methods -> methods.stream())
                 .filter(call -> call.getType().clientSendsOneMessage()
                         && !call.equals(LightningGrpc.getStopDaemonMethod()));

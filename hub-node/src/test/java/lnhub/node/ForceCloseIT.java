@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import lnhub.actors.payment.PaymentStatus;
 import lnhub.actors.payment.PaymentView;
 import lnhub.node.sandbox.processes.BitcoindBinary;
+import lnhub.ops.lnrpc.AddressType;
 import lnhub.ops.lnrpc.ChannelCloseSummary.ClosureType;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Channels end on chain with an HTLC in flight through the hub, which is killed in between: everybody ends with what
@@ -42,9 +45,13 @@ class ForceCloseIT {
     private Path folder;
 
     private OnChainNetwork start() throws IOException {
+        return start(AddressType.WITNESS_PUBKEY_HASH);
+    }
+
+    private OnChainNetwork start(AddressType hubUtxos) throws IOException {
         Optional<Path> bitcoind = BitcoindBinary.find();
         return new OnChainNetwork(bitcoind.isPresent()
-                ? TestNetwork.onBitcoind(folder, bitcoind.get()) : new TestNetwork(folder));
+                ? TestNetwork.onBitcoind(folder, bitcoind.get()) : new TestNetwork(folder), hubUtxos);
     }
 
     static void requireOutcome(CompletableFuture<PaymentView> payment, PaymentStatus status) {
@@ -117,9 +124,12 @@ class ForceCloseIT {
     }
 
     /** "Local Commitment, Remote Offers": the hub closes, with an HTLC-success transaction that the wallet pays. */
-    @Test
-    void theHubTakesAnIncomingHtlcFromItsOwnCommitment() throws Exception {
-        try (OnChainNetwork net = start()) {
+    @ParameterizedTest
+    @EnumSource(names = {"WITNESS_PUBKEY_HASH", "TAPROOT_PUBKEY"})
+    void theHubTakesAnIncomingHtlcFromItsOwnCommitment(AddressType utxos) throws Exception {
+        try (OnChainNetwork net = start(utxos)) {
+            // Only the UTXOs of that type are left to pay.
+            net.hub().leaseAllBut(utxos);
             CompletableFuture<PaymentView> payment = net.payHeld();
             String txid = net.hub().close(net.aliceHub, true);
             net.mine(1);

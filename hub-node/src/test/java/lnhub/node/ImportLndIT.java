@@ -77,6 +77,7 @@ class ImportLndIT {
         expected.forEach((point, lnd) -> assertSame(listed.get(point), lnd, KEPT));
         String hidden = FIXTURE.channelPoint("alias-private");
         assertSame(listed.get(hidden), expected.get(hidden), List.of("scid", "alias_scids", "peer_scid_alias"));
+        assertThat(Books.kinds(node)).containsKey("import").doesNotContainKey("opening_balance");
         Map<String, JsonNode> fees = byPoint(cli.ask("feereport").get("channel_fees"));
         byPoint(FIXTURE.json("feereport").get("channel_fees"))
                 .forEach((point, lnd) -> assertSame(fees.get(point), lnd, List.of("base_fee_msat", "fee_per_mil")));

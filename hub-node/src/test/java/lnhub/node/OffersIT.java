@@ -46,6 +46,7 @@ class OffersIT {
             payBob();
             refusals();
             payTheHubAfterAKill();
+            disableAnOffer();
         }
     }
 
@@ -121,5 +122,18 @@ class OffersIT {
                 () -> alice.run("payinvoice " + invoice.getInvoice()).status() == 0);
         assertThat(Cli.ask(cluster, "lookupinvoice " + invoice.getPaymentHash()).path("amt_paid_msat").asLong())
                 .isEqualTo(7_000_000);
+    }
+
+    private void disableAnOffer() {
+        JsonNode offer = Cli.ask(cluster, "addoffer --amt 5 --description cake");
+        String text = offer.path("offer").asText();
+        alice.ask("payoffer " + text);
+        Cli.ask(cluster, "disableoffer " + offer.path("offer_id").asText());
+
+        assertThat(alice.run("payoffer " + text).err()).contains("disabled");
+        assertThat(Cli.ask(cluster, "listoffers").path("offers"))
+                .map(each -> each.at("/decoded/description").asText() + " " + each.path("disabled").asBoolean())
+                .containsExactly(" false", "cake true");
+        assertThat(bob.run("disableoffer " + text).status()).as("another node's").isOne();
     }
 }

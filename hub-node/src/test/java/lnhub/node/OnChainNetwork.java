@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.payment.PaymentView;
 import lnhub.node.sandbox.processes.FreePort;
+import lnhub.ops.lnrpc.AddressType;
+import lnhub.ops.lnrpc.NewAddressRequest;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
@@ -63,6 +65,11 @@ final class OnChainNetwork implements AutoCloseable {
     private final long hubSat;
 
     OnChainNetwork(TestNetwork network) throws IOException {
+        this(network, AddressType.WITNESS_PUBKEY_HASH);
+    }
+
+    /** @param hubUtxos the type of those that the hub's wallet begins with */
+    OnChainNetwork(TestNetwork network, AddressType hubUtxos) throws IOException {
         this.network = network;
         this.hubPort = FreePort.find();
         this.hubFolder = network.folder("hub");
@@ -72,7 +79,8 @@ final class OnChainNetwork implements AutoCloseable {
         this.bobOperator = new Operator(bob.client());
         this.config = hubConfig("");
         startHub(config);
-        network.reward(hub().newAddress(), 3);
+        network.reward(hub().client().lightning().newAddress(NewAddressRequest.newBuilder().setType(hubUtxos).build())
+                .getAddress(), 3);
         network.fund(List.of(alice, bob), 3);
         Await.until("the hub's coins", () -> hub().balance().getConfirmedBalance() > 0);
         for (HubNode node : List.of(alice, bob)) {

@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import lnhub.ops.command.NodeClient;
+import lnhub.ops.lnrpc.AddressType;
 import lnhub.ops.lnrpc.Channel;
 import lnhub.ops.lnrpc.ChannelCloseSummary;
 import lnhub.ops.lnrpc.ChannelPoint;
@@ -13,12 +14,15 @@ import lnhub.ops.lnrpc.CloseStatusUpdate;
 import lnhub.ops.lnrpc.ClosedChannelsRequest;
 import lnhub.ops.lnrpc.GetInfoRequest;
 import lnhub.ops.lnrpc.ListChannelsRequest;
+import lnhub.ops.lnrpc.ListUnspentRequest;
 import lnhub.ops.lnrpc.NewAddressRequest;
 import lnhub.ops.lnrpc.OpenChannelRequest;
 import lnhub.ops.lnrpc.PendingChannelsRequest;
 import lnhub.ops.lnrpc.PendingChannelsResponse;
 import lnhub.ops.lnrpc.WalletBalanceRequest;
 import lnhub.ops.lnrpc.WalletBalanceResponse;
+import lnhub.ops.walletrpc.LeaseOutputRequest;
+import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
@@ -41,6 +45,14 @@ final class Operator implements AutoCloseable {
 
     String newAddress() {
         return client.lightning().newAddress(NewAddressRequest.getDefaultInstance()).getAddress();
+    }
+
+    void leaseAllBut(AddressType type) {
+        client.lightning().listUnspent(ListUnspentRequest.newBuilder().setMaxConfs(Integer.MAX_VALUE).build())
+                .getUtxosList().stream().filter(utxo -> utxo.getAddressType() != type)
+                .forEach(utxo -> client.walletKit().leaseOutput(LeaseOutputRequest.newBuilder()
+                        .setId(ByteString.copyFrom(Hashes.sha256(new byte[0]).toArray()))
+                        .setOutpoint(utxo.getOutpoint()).build()));
     }
 
     WalletBalanceResponse balance() {

@@ -77,6 +77,23 @@ class UpgradeIT {
         }
     }
 
+    @Test
+    void whatAReleaseHasNoRecordOfIsOneOpeningEntry() throws Exception {
+        ReleaseStore.unzip("4c82e699-h2.zip", folder);
+        try (Connection connection = DriverManager.getConnection("jdbc:h2:" + folder.resolve("hub/hub"), "sa", "");
+                Statement forget = connection.createStatement()) {
+            assertThat(forget.executeUpdate("DELETE FROM forwarding")).isPositive();
+        }
+        try (TestNetwork network = new TestNetwork(folder,
+                RegtestChain.open(folder.resolve(ReleaseStore.CHAIN), Clock.systemUTC()));
+                NodeClient hub = network.start("hub").client()) {
+            Books.requireBalanced(hub);
+            Books.requireBalanced(hub);
+            assertThat(Books.entries(hub)).filteredOn(entry -> entry.getKind().equals("opening_balance"))
+                    .map(entry -> entry.getAccount().getName()).hasSize(2).doesNotHaveDuplicates();
+        }
+    }
+
     /** 88f44a83 stored its forward without the upstream expiry, and its wallet with a UTXO reserved for the claim. */
     @ParameterizedTest
     @ValueSource(strings = {"88f44a83", "4c82e699"})
@@ -103,7 +120,7 @@ class UpgradeIT {
                     .map(each -> each.path("status").asText()).containsExactly("FAILED");
             assertThat(hub.ask("listchannels --active_only").path("channels")).hasSize(1);
             Books.requireBalanced(hub.node(), alice.node());
-            System.out.println("@@ " + Books.kinds(hub.node()));
+            assertThat(Books.kinds(hub.node())).containsKeys("closing_fee", "anchor", "sweep");
         }
     }
 
@@ -128,7 +145,8 @@ class UpgradeIT {
             assertThat(hub.ask("payinvoice " + bob.invoice("800")).path("payment_index").asLong()).isEqualTo(4);
             requireOnlyNewPaymentsAreNews(hub, alice);
             Books.requireBalanced(hub.node(), alice.node(), bob.node());
-            System.out.println("@@ " + Books.kinds(hub.node()));
+            assertThat(Books.kinds(hub.node())).containsKeys("forward", "payment", "invoice")
+                    .doesNotContainKey("opening_balance");
         }
     }
 

@@ -1,5 +1,6 @@
 package lnhub.ops;
 
+import akka.actor.Address;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.api.WalletApi;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 
 /** What a {@link FakeNode} has on chain: one coin in a block and one in none, and the transaction that made them. */
 record FakeCoins(FakeNode node) implements WalletApi {
@@ -16,6 +18,21 @@ record FakeCoins(FakeNode node) implements WalletApi {
     public CompletionStage<List<Coin>> unspent() {
         return CompletableFuture.completedFuture(List.of(new Coin(FakeNode.FUNDING, 700, SCRIPT, "bcrt1q", 6),
                 new Coin(FakeNode.FUNDING, 50, SCRIPT, "bcrt1q", 0)));
+    }
+
+    @Override
+    public CompletionStage<String> newTaprootAddress() {
+        return CompletableFuture.completedFuture("bcrt1pfake");
+    }
+
+    @Override
+    public CompletionStage<List<Address>> addresses() {
+        throw new UnsupportedOperationException("addresses are tested with a real node");
+    }
+
+    @Override
+    public CompletionStage<Transaction> find(Bytes32 txid) {
+        throw new UnsupportedOperationException("single transactions are tested with a real node");
     }
 
     @Override

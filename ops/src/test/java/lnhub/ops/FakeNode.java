@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
+import lnhub.actors.api.BlockApi;
 import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.ChainEventApi;
 import lnhub.actors.api.ChannelBackupApi;
@@ -28,6 +29,7 @@ import lnhub.actors.api.PortraitApi;
 import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.RoutingApi;
+import lnhub.actors.api.SharedKeyApi;
 import lnhub.actors.api.SpliceApi;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.api.WalletApi;
@@ -139,6 +141,16 @@ public final class FakeNode implements NodeApi {
     @Override
     public BooksApi books() {
         return new FakeBooks(this);
+    }
+
+    @Override
+    public BlockApi blocks() {
+        throw new UnsupportedOperationException("blocks are tested with a real node");
+    }
+
+    @Override
+    public SharedKeyApi sharedKeys() {
+        throw new UnsupportedOperationException("shared keys are tested with a real node");
     }
 
     @Override

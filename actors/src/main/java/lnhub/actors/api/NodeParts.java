@@ -42,5 +42,9 @@ public interface NodeParts {
 
     BooksApi books();
 
+    BlockApi blocks();
+
+    SharedKeyApi sharedKeys();
+
     FiguresApi figures();
 }

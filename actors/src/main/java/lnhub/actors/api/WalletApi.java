@@ -28,6 +28,19 @@ public interface WalletApi {
      */
     CompletionStage<List<Transaction>> transactions(Span span);
 
+    /** One of them. Refuses with NOT_FOUND if the wallet has none with that id. */
+    CompletionStage<Transaction> find(Bytes32 txid);
+
+    /** A P2WPKH address until the upgrade is committed, as the release before would not see the UTXO. */
+    CompletionStage<String> newTaprootAddress();
+
+    /** The latest that the API has handed out, and each that has a UTXO. */
+    CompletionStage<List<Address>> addresses();
+
+    /** @param internal whether it has change, or what a channel has paid */
+    record Address(String address, boolean taproot, boolean internal, long balanceSat) {
+    }
+
     /** How many of them there are, claims or not. The arguments are those of a {@link Span}. */
     CompletionStage<Long> count(int from, int to, boolean unconfirmed);
 

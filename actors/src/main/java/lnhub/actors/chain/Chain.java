@@ -94,6 +94,11 @@ public interface Chain extends AutoCloseable {
         return block(height).thenApply(block -> block.map(Block::hash));
     }
 
+    /** A block of any branch as the wire has it, or its header of 80 bytes. */
+    default CompletionStage<Bytes> rawBlock(Bytes32 hash, boolean headerOnly) {
+        return CompletableFuture.failedFuture(new ChainException(ChainException.Kind.REFUSED, "it has no raw blocks"));
+    }
+
     /** Ends all subscriptions. */
     @Override
     void close();

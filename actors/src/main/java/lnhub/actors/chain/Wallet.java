@@ -30,6 +30,9 @@ public interface Wallet extends AutoCloseable {
     /** A fresh address to be paid at; never one that was handed out before. */
     CompletionStage<String> newAddress();
 
+    /** The same for a taproot output (BIP 86). Not before cluster version 2. */
+    CompletionStage<String> newTaprootAddress();
+
     /**
      * An address for a channel's closing output. What is paid there is found again from the wallet's backup alone,
      * however many channels there are.
@@ -117,7 +120,8 @@ public interface Wallet extends AutoCloseable {
     /**
      * Signs the inputs that have no witness yet and spend coins of the wallet, with SIGHASH_ALL; so all else in the
      * transaction must be what it will be. Inputs with a witness, and the txid, stay as they are. Fails with
-     * {@link IllegalArgumentException} when an input without a witness is not ours or the bytes are no transaction.
+     * {@link IllegalArgumentException} when an input without a witness is not ours or the bytes are no transaction; and
+     * when one of ours is taproot, and neither the chain nor {@code parent} has the output of another input.
      *
      * @param parent an unconfirmed transaction whose outputs to the wallet count as its coins, though nobody has it.
      *     An input that spends its {@link PayToAnchor} keeps its empty witness

@@ -29,6 +29,7 @@ import lnhub.persistence.tables.ForwardProgram;
 import lnhub.persistence.tables.ForwardingHistory;
 import lnhub.persistence.tables.PermanentPeerTable;
 import lnhub.persistence.tables.TransactionLabels;
+import lnhub.persistence.tables.WalletAddresses;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -40,7 +41,7 @@ import lnhub.routing.forward.RelayPolicy;
 public record Tables(ForwardingHistory history, ChannelDirectory directory, ChannelClosings closings,
         ChannelPolicies policies, WalletTransactions transactions, TransactionLabels labels, ForwardProgram program,
         FeeRounds feeRounds, FeeHistory feeHistory, PermanentPeerTable permanentPeers, BookTables books,
-        ForwardFailures failures, Questions blocking) {
+        ForwardFailures failures, WalletAddresses addresses, Questions blocking) {
     private static final int PAGE = 1_000;
     /** Forwards that tell which channels are busy. */
     private static final int LATELY = 20_000;
@@ -51,7 +52,8 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
                 new ChannelClosings(dataSource), new ChannelPolicies(dataSource),
                 new WalletTransactions(dataSource), new TransactionLabels(dataSource), new ForwardProgram(dataSource),
                 new FeeRounds(dataSource), new FeeHistory(dataSource), new PermanentPeerTable(dataSource),
-                BookTables.of(dataSource), new ForwardFailures(dataSource), new Questions(blocking));
+                BookTables.of(dataSource), new ForwardFailures(dataSource), new WalletAddresses(dataSource),
+                new Questions(blocking));
     }
 
     /**

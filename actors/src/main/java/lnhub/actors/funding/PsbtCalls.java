@@ -24,6 +24,7 @@ import lnhub.actors.services.Refusals;
 import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.psbt.Psbt;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.Taproot;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -252,7 +253,10 @@ public final class PsbtCalls implements PsbtApi {
         psbt.objection(input).ifPresent(objection -> {
             throw Refusals.invalid("input " + input + " cannot be signed: " + objection);
         });
-        Refusals.check(psbt.sighashType(input) == 1, "input " + input + " wants another signature than for all of the"
-                + " transaction (SIGHASH_ALL), which this wallet does not give");
+        // SIGHASH_DEFAULT, which is 0, signs the same in taproot.
+        Refusals.check(psbt.sighashType(input) == 1 || psbt.sighashType(input) == 0
+                && psbt.spent(input).filter(output -> Taproot.isScript(output.scriptPubkey())).isPresent(),
+                "input " + input + " wants another signature than for all of the transaction (SIGHASH_ALL), which"
+                        + " this wallet does not give");
     }
 }

@@ -132,6 +132,7 @@ import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.persistence.tables.BookChannels;
 import lnhub.persistence.tables.ForwardFailures;
+import lnhub.persistence.tables.OwnOffers;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.channel.commitment.ChannelSigner;
@@ -273,6 +274,8 @@ public final class NodeActors {
         this.offers = new Offers(settings.chainHash(), seed.secret("offers"), offerInvoices,
                 new OwnPaths(new Messenger(entrances, onionMessages, secrets), graph::peerUpdate,
                         () -> !portrait.now().addresses().isEmpty(), outside.view()::height),
+                new Offers.Store(new OwnOffers(outside.database()), tables.blocking(),
+                        () -> AkkaKryoSerializer.registry(system).clusterVersion().allows(2)),
                 settings.clock(), system.executionContext())
                 .listening(Feed.shared(system, "replies-of-issuers", IssuerReply.class, codec));
         WalletShare share = new WalletShare(directory, settings.channels().claimReserveSat(),
@@ -475,7 +478,8 @@ public final class NodeActors {
                 new NodeInvoices(invoices, ledger.invoiced(), settings.clock(), outside.view()::likelyHeight),
                 ledger, experience, feeds.forApi(settings.interceptorRequired(), ledger.paid()::number), seal,
                 keptBackup, nodeSigner, stop, new FeeCalls(fees), offers);
-        return new HubApi(services, startBooks(services));
+        return new HubApi(services, startBooks(services), (point, index) -> index.isEmpty() ? nodeSigner.ecdh(point)
+                : keys.applicationKey(index.getAsInt()).ecdh(point));
     }
 
     private BooksApi startBooks(ApiServices services) {

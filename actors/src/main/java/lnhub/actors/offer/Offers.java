@@ -1,19 +1,23 @@
 package lnhub.actors.offer;
 
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import lnhub.actors.Questions;
 import lnhub.actors.api.OfferApi;
 import lnhub.actors.news.Feed;
 import lnhub.actors.peer.Allowance;
 import lnhub.actors.services.Refusals;
+import lnhub.persistence.tables.OwnOffers;
 import lnhub.protocol.blinding.BlindedPath;
 import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.PrivateKey;
@@ -49,12 +53,18 @@ public final class Offers implements OfferApi {
     private final InvoiceFetcher fetcher;
     private final InstantSource clock;
     private final Executor executor;
+    private final Store store;
     /** Each answer may cost a search of the graph. */
     private final Allowance answers = new Allowance(50, 10);
 
+    /** @param isCommitted whether every process looks up if an offer is disabled */
+    public record Store(OwnOffers table, Questions blocking, BooleanSupplier isCommitted) {
+    }
+
     /** @param key that seals offers; the same in all processes, and not that of the invoices */
-    public Offers(Bytes32 chain, Bytes32 key, OfferInvoices invoices, OwnPaths paths, InstantSource clock,
+    public Offers(Bytes32 chain, Bytes32 key, OfferInvoices invoices, OwnPaths paths, Store store, InstantSource clock,
             Executor executor) {
+        this.store = store;
         this.chain = chain;
         this.key = key;
         this.invoices = invoices;
@@ -74,7 +84,8 @@ public final class Offers implements OfferApi {
             } else if (arrived.pathId().isEmpty() && arrived.replyPath().isPresent()) {
                 forOwnOffer(content.value()).filter(request -> cameByItsPath(request.offer(), arrived.pathKey()))
                         .filter(_ -> answers.take())
-                        .ifPresent(request -> executor.execute(() -> answer(request, arrived.replyPath().get())));
+                        .ifPresent(request -> isDisabled(request.offer()).thenAcceptAsync(disabled ->
+                                answer(request, disabled, arrived.replyPath().get()), executor));
             }
         }));
         return this;
@@ -102,25 +113,32 @@ public final class Offers implements OfferApi {
         return offer.paths().stream().anyMatch(path -> path.hops().getLast().blindedNodeId().equals(blindedId));
     }
 
-    private void answer(InvoiceRequest request, BlindedPath replyPath) {
+    private CompletionStage<Boolean> isDisabled(Bolt12Offer offer) {
+        return store.blocking.ask(() -> store.table.find(offer.id()).filter(OwnOffers.Row::disabled).isPresent());
+    }
+
+    private void answer(InvoiceRequest request, boolean disabled, BlindedPath replyPath) {
         try {
             messenger.entrances().resolve(replyPath)
-                    .ifPresent(path -> messenger.send(path, invoiceOrError(request), Optional.empty()));
+                    .ifPresent(path -> messenger.send(path, invoiceOrError(request, disabled), Optional.empty()));
         } catch (IllegalArgumentException tooLong) {
             LOG.debug("an invoice request is not answered: {}", tooLong.getMessage());
         }
     }
 
-    private TlvStream.Tlv invoiceOrError(InvoiceRequest request) {
+    private TlvStream.Tlv invoiceOrError(InvoiceRequest request, boolean disabled) {
         try {
-            return new TlvStream.Tlv(MessageOnion.INVOICE, invoice(request, paths::forPayments));
+            return new TlvStream.Tlv(MessageOnion.INVOICE, invoice(request, disabled, paths::forPayments));
         } catch (MalformedMessage wrong) {
             return new TlvStream.Tlv(MessageOnion.INVOICE_ERROR, InvoiceError.encode(wrong.getMessage()));
         }
     }
 
-    private Bytes invoice(InvoiceRequest request, BiFunction<Bytes, Integer, List<PaymentPath>> over)
+    private Bytes invoice(InvoiceRequest request, boolean disabled, BiFunction<Bytes, Integer, List<PaymentPath>> over)
             throws MalformedMessage {
+        if (disabled) {
+            throw new MalformedMessage(MalformedMessage.NO_TYPE, "the offer is disabled");
+        }
         long amountMsat = request.amountMsat(chain, now());
         if (amountMsat < OfferInvoices.LEAST_MSAT) {
             throw new MalformedMessage(MalformedMessage.NO_TYPE, "the amount must be at least 1000 msat");
@@ -129,14 +147,54 @@ public final class Offers implements OfferApi {
     }
 
     @Override
-    public String add(NewOffer wanted) {
+    public CompletionStage<Own> add(NewOffer wanted) {
         wanted.amountMsat().ifPresent(amount -> Refusals.within("the amount in millisatoshi", amount,
                 OfferInvoices.LEAST_MSAT, Invoice.MAX_AMOUNT_MSAT));
         wanted.expirySeconds().ifPresent(it -> Refusals.within("the expiry in seconds", it, 1, LONGEST_EXPIRY_SECONDS));
         checkText("the description", wanted.description());
         wanted.issuer().ifPresent(issuer -> checkText("the issuer", issuer));
-        return Bolt12Offer.write(key, chain, messenger.entrances().nodeId(), paths.forRequests(), wanted.amountMsat(),
-                wanted.description(), wanted.issuer(), wanted.expirySeconds().map(seconds -> now() + seconds));
+        String text = Bolt12Offer.write(key, chain, messenger.entrances().nodeId(), paths.forRequests(),
+                wanted.amountMsat(), wanted.description(), wanted.issuer(),
+                wanted.expirySeconds().map(seconds -> now() + seconds));
+        return store.blocking.ask(() -> {
+            Own offer = stored(text);
+            if (offer.disabled()) {
+                throw Refusals.precondition("this very offer was disabled: give it another description or an expiry");
+            }
+            return offer;
+        });
+    }
+
+    private Own stored(String text) throws SQLException {
+        Bytes32 id = decode(text).offer().id();
+        store.table.add(id, text, clock.millis());
+        return own(store.table.find(id).orElseThrow());
+    }
+
+    private Own own(OwnOffers.Row row) {
+        return new Own(row.number(), row.text(), decode(row.text()), Instant.ofEpochMilli(row.createdMs()),
+                row.disabled());
+    }
+
+    @Override
+    public CompletionStage<List<Own>> list(long after, int limit) {
+        Refusals.within("the number of offers", limit, 1, OwnOffers.MAX_LIMIT);
+        return store.blocking.ask(() -> store.table.page(after, limit).stream().map(this::own).toList());
+    }
+
+    @Override
+    public CompletionStage<Own> disable(String offer) {
+        if (!store.isCommitted.getAsBoolean()) {
+            throw Refusals.precondition("offers can be disabled once the upgrade is committed: "
+                    + "hub cluster commit-version");
+        }
+        boolean byId = offer.strip().matches("[0-9a-fA-F]{64}");
+        Refusals.check(byId || decode(offer).own(), "another node has made this offer");
+        return store.blocking.ask(() -> {
+            Bytes32 id = byId ? Bytes32.fromHex(offer.strip()) : stored(Bolt12Text.bare(offer)).decoded().offer().id();
+            store.table.disable(id);
+            return own(store.table.find(id).orElseThrow(() -> Refusals.notFound("no offer has the id " + id)));
+        });
     }
 
     private static void checkText(String what, String text) {
@@ -170,8 +228,16 @@ public final class Offers implements OfferApi {
         PrivateKey payerKey = messenger.freshKey();
         try {
             InvoiceRequest request = InvoiceRequest.of(decoded.offer(), wanted, chain, payerKey, now());
-            return !decoded.own() ? fetcher.fetch(request, payerKey, timeout) : CompletableFuture.completedStage(
-                    Bolt12Invoice.answering(request, Optional.empty(), invoice(request, paths::direct)));
+            return !decoded.own() ? fetcher.fetch(request, payerKey, timeout)
+                    : isDisabled(decoded.offer()).thenApply(disabled -> ownInvoice(request, disabled));
+        } catch (MalformedMessage | IllegalArgumentException unusable) {
+            throw Refusals.invalid(unusable.getMessage());
+        }
+    }
+
+    private Bolt12Invoice ownInvoice(InvoiceRequest request, boolean disabled) {
+        try {
+            return Bolt12Invoice.answering(request, Optional.empty(), invoice(request, disabled, paths::direct));
         } catch (MalformedMessage | IllegalArgumentException unusable) {
             throw Refusals.invalid(unusable.getMessage());
         }

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import lnhub.actors.api.AcceptorApi;
+import lnhub.actors.api.BlockApi;
 import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.ChainEventApi;
 import lnhub.actors.api.ChannelBackupApi;
@@ -30,6 +31,7 @@ import lnhub.actors.api.PortraitApi;
 import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.RoutingApi;
+import lnhub.actors.api.SharedKeyApi;
 import lnhub.actors.api.SpliceApi;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.api.WalletApi;
@@ -73,12 +75,16 @@ public final class HubApi implements NodeApi {
     private final FundingApi fundings;
     private final SpliceApi splices;
     private final BooksApi books;
+    private final SharedKeyApi sharedKeys;
+    private final BlockApi blocks;
     private final FiguresApi figures;
     private final AtomicLong streams = new AtomicLong();
 
-    public HubApi(ApiServices services, BooksApi books) {
+    public HubApi(ApiServices services, BooksApi books, SharedKeyApi sharedKeys) {
         this.services = services;
         this.books = books;
+        this.sharedKeys = sharedKeys;
+        this.blocks = new BlockQueries(services);
         this.node = new NodeQueries(services);
         this.members = new MemberQueries(services);
         FundingAddresses addresses = new FundingAddresses();
@@ -204,6 +210,16 @@ public final class HubApi implements NodeApi {
     @Override
     public BooksApi books() {
         return books;
+    }
+
+    @Override
+    public BlockApi blocks() {
+        return blocks;
+    }
+
+    @Override
+    public SharedKeyApi sharedKeys() {
+        return sharedKeys;
     }
 
     @Override

@@ -45,7 +45,7 @@ final class WalletCalls {
     }
 
     CompletionStage<String> newAddress() {
-        return Refusals.ofWallet(services.chain().wallet().newAddress());
+        return WalletQueries.listed(services.chain().wallet().newAddress(), services);
     }
 
     CompletionStage<WalletBalance> balance() {

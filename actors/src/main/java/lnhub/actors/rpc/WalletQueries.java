@@ -1,19 +1,24 @@
 package lnhub.actors.rpc;
 
+import akka.actor.Address;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import lnhub.actors.api.WalletApi;
+import lnhub.actors.chain.Wallet;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
 import lnhub.actors.services.Refusals;
 import lnhub.actors.services.SpendingCost;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.persistence.tables.WalletTransactions.Row;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.transactions.Taproot;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -109,6 +114,46 @@ final class WalletQueries implements WalletApi {
             }
             return null;
         });
+    }
+
+    @Override
+    public CompletionStage<Transaction> find(Bytes32 txid) {
+        return requireList().thenCompose(_ -> transaction(txid)).thenApply(found ->
+                found.orElseThrow(() -> Refusals.notFound("the wallet has no transaction " + txid.reversed())));
+    }
+
+    @Override
+    public CompletionStage<String> newTaprootAddress() {
+        Wallet wallet = services.chain().wallet();
+        return listed(AkkaKryoSerializer.registry(services.system()).clusterVersion().allows(2)
+                ? wallet.newTaprootAddress() : wallet.newAddress(), services);
+    }
+
+    /** An address is handed out also if the list cannot be written: the wallet has stored it. */
+    static CompletionStage<String> listed(CompletionStage<String> fresh, ApiServices services) {
+        return Refusals.ofWallet(fresh).thenCompose(address -> services.tables().ask(() -> {
+            services.tables().addresses().add(address);
+            return address;
+        }).exceptionally(_ -> address));
+    }
+
+    @Override
+    public CompletionStage<List<Address>> addresses() {
+        Wallet wallet = services.chain().wallet();
+        return Refusals.ofWallet(wallet.utxos()).thenCompose(coins -> services.tables().ask(() -> {
+            Map<String, Address> all = new LinkedHashMap<>();
+            services.tables().addresses().all().forEach(address ->
+                    all.put(address, new Address(address, Taproot.isScript(wallet.scriptOf(address)), false, 0)));
+            for (Wallet.Coin coin : coins) {
+                boolean internal = !all.containsKey(coin.address()) && services.tables().transactions()
+                        .find(coin.output().outPoint().txid())
+                        .filter(row -> row.claim() || !row.ourInputs().isEmpty()).isPresent();
+                all.merge(coin.address(), new Address(coin.address(), Taproot.isScript(coin.output().scriptPubkey()),
+                        internal, coin.output().amountSat()), (known, more) -> new Address(known.address(),
+                                known.taproot(), known.internal(), known.balanceSat() + more.balanceSat()));
+            }
+            return List.copyOf(all.values());
+        }));
     }
 
     CompletionStage<Optional<Transaction>> transaction(Bytes32 txid) {

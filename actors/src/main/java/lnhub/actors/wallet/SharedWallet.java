@@ -115,6 +115,11 @@ public final class SharedWallet implements Wallet {
     }
 
     @Override
+    public CompletionStage<String> newTaprootAddress() {
+        return one(new WalletRequest.NewTaprootAddress(), WalletAnswer.Address.class, WalletAnswer.Address::address);
+    }
+
+    @Override
     public CompletionStage<String> closingAddress() {
         return address(true);
     }

@@ -22,6 +22,8 @@ final class WalletCall {
         return switch (request) {
             case WalletRequest.NewAddress get -> (get.closing() ? wallet.closingAddress() : wallet.newAddress())
                     .thenApply(WalletAnswer.Address::new).thenApply(List::of);
+            case WalletRequest.NewTaprootAddress _ ->
+                    wallet.newTaprootAddress().thenApply(WalletAnswer.Address::new).thenApply(List::of);
             case WalletRequest.GetBalance get -> wallet.balance().thenApply(WalletAnswer.Amounts::new)
                     .thenApply(List::of);
             case WalletRequest.GetCoins get -> wallet.utxos().thenApply(coins -> parts(coins,

@@ -74,6 +74,7 @@ public final class WalletRegistrations {
         table.register(721, OwnerMessage.Ask.class, 1);
         table.register(722, WalletRequest.NewAddress.class, 2);
         table.former(WalletRequest.NewAddress.class, 1, NewAddressV1.class, NewAddressV1::now);
+        table.register(1080, WalletRequest.NewTaprootAddress.class, 1).since(2, WalletRequest.NewTaprootAddress.class);
         table.register(723, WalletRequest.GetBalance.class, 1);
         table.register(724, WalletRequest.GetCoins.class, 1);
         table.register(725, WalletRequest.Fund.class, 1);

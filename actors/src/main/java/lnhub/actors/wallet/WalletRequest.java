@@ -15,6 +15,9 @@ sealed interface WalletRequest {
     record NewAddress(boolean closing) implements WalletRequest {
     }
 
+    record NewTaprootAddress() implements WalletRequest {
+    }
+
     record GetBalance() implements WalletRequest {
     }
 
@@ -85,6 +88,7 @@ sealed interface WalletRequest {
             case Send send -> !send.request().equals(Wallet.UNNAMED);
             case SendFrom from -> from.payment.isRepeatable();
             case NewAddress n -> true;
+            case NewTaprootAddress n -> true;
             case GetBalance get -> true;
             case GetCoins get -> true;
             case GetUnseen get -> true;

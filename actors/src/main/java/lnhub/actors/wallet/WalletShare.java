@@ -154,7 +154,7 @@ public final class WalletShare {
     private static Wallet.Balance useful(Wallet.Balance all, List<Wallet.Coin> coins, int feeratePerKw) {
         List<Unspent> free = coins.stream().filter(coin -> !coin.locked()).map(Wallet.Coin::output)
                 .filter(coin -> coin.confirmations() > 0).toList();
-        Optional<Unspent> planned = free.stream().filter(coin -> FeeCoins.isP2wpkh(coin.scriptPubkey()))
+        Optional<Unspent> planned = free.stream().filter(coin -> FeeCoins.isSpentByClaims(coin.scriptPubkey()))
                 .max(Comparator.comparingLong(Unspent::amountSat));
         long wastedSat = free.stream().filter(coin -> !planned.equals(Optional.of(coin)))
                 .mapToLong(coin -> FeeCoins.wastedSat(coin.scriptPubkey(), coin.amountSat(), feeratePerKw)).sum();

@@ -61,6 +61,11 @@ public final class FakeWallet implements Wallet {
     volatile boolean readsTheChain;
 
     @Override
+    public CompletionStage<String> newTaprootAddress() {
+        return newAddress().thenApply(address -> address + "-taproot");
+    }
+
+    @Override
     public CompletionStage<String> newAddress() {
         addresses.incrementAndGet();
         return CompletableFuture.completedFuture("bcrt1" + TestStates.CLOSE_SCRIPT.toHex());

@@ -40,6 +40,11 @@ final class TestWallet implements Wallet {
     }
 
     @Override
+    public CompletionStage<String> newTaprootAddress() {
+        return newAddress().thenApply(address -> address + "-taproot");
+    }
+
+    @Override
     public CompletionStage<String> newAddress() {
         return CompletableFuture.completedFuture(name + "-" + keys.incrementAndGet());
     }

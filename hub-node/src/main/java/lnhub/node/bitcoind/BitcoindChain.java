@@ -214,6 +214,11 @@ public final class BitcoindChain implements Chain {
     }
 
     @Override
+    public CompletionStage<Bytes> rawBlock(Bytes32 hash, boolean headerOnly) {
+        return answer(() -> node.rawBlock(hash, headerOnly));
+    }
+
+    @Override
     public CompletionStage<Optional<Long>> minedFeeSat(Bytes32 txid, Bytes32 blockHash) {
         return answer(() -> node.minedFeeSat(txid, blockHash));
     }

@@ -147,6 +147,10 @@ final class BitcoindNode implements AutoCloseable {
         return block;
     }
 
+    Bytes rawBlock(Bytes32 hash, boolean headerOnly) throws InterruptedException {
+        return Bytes.fromHex((headerOnly ? known(hash, "getblockheader", false) : known(hash, "getblock", 0)).asText());
+    }
+
     private JsonNode known(Bytes32 hash, String method, Object parameter) throws InterruptedException {
         try {
             return ask(method, hash.reversed().toHex(), parameter);

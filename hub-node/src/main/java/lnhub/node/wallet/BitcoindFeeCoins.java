@@ -47,7 +47,7 @@ final class BitcoindFeeCoins {
             all.addAll(ofDisplaced());
             // A force close must be able to replace a splice that has taken the wallet's last UTXO.
             for (OutPoint coin : reservedCoins.leased().ofSplices()) {
-                await(chain.unspentOutput(coin)).filter(output -> FeeCoins.isP2wpkh(output.scriptPubkey()))
+                await(chain.unspentOutput(coin)).filter(output -> FeeCoins.isSpentByClaims(output.scriptPubkey()))
                         .ifPresent(output -> all.add(FeeCoinSelection.of(coin, output.amountSat())));
             }
         }
@@ -92,7 +92,7 @@ final class BitcoindFeeCoins {
         List<FeeInput> coins = new ArrayList<>();
         for (OutPoint input : inputs) {
             await(FeeCoinSelection.dueNow(chain, input))
-                    .filter(coin -> coin.confirmations() > 0 && FeeCoins.isP2wpkh(coin.scriptPubkey()))
+                    .filter(coin -> coin.confirmations() > 0 && FeeCoins.isSpentByClaims(coin.scriptPubkey()))
                     .ifPresent(coin -> coins.add(FeeCoinSelection.of(input, coin.amountSat())));
         }
         if (!coins.isEmpty()) {

@@ -135,7 +135,7 @@ final class BitcoindLocks {
 
     List<FeeInput> freeForFees() throws InterruptedException {
         List<FeeInput> free = new ArrayList<>(rpc.unlocked(false).stream()
-                .filter(coin -> coin.confirmations() > 0 && FeeCoins.isP2wpkh(coin.script()))
+                .filter(coin -> coin.confirmations() > 0 && FeeCoins.isSpentByClaims(coin.script()))
                 .map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat())).toList());
         Set<OutPoint> taken = overlooked(free.stream().map(FeeInput::outPoint).collect(Collectors.toSet()));
         free.removeIf(coin -> taken.contains(coin.outPoint()));

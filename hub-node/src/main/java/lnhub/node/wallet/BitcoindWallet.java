@@ -163,6 +163,11 @@ public final class BitcoindWallet implements Wallet, FeeUtxos {
     }
 
     @Override
+    public CompletionStage<String> newTaprootAddress() {
+        return turn.run(rpc::newTaprootAddress);
+    }
+
+    @Override
     public CompletionStage<String> closingAddress() {
         return turn.run(rpc::closingAddress);
     }

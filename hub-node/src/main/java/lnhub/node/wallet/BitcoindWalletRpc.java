@@ -141,6 +141,10 @@ final class BitcoindWalletRpc implements AutoCloseable {
         return call("getnewaddress", "", "bech32").asText();
     }
 
+    String newTaprootAddress() throws InterruptedException {
+        return call("getnewaddress", "", "bech32m").asText();
+    }
+
     /** Most channels never use theirs: with a new one for each, a backup would miss all that is paid after them. */
     String closingAddress() throws InterruptedException {
         return closingAddresses(1).getFirst();

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.Wallet.FundedTransaction;
@@ -66,9 +68,8 @@ record PaymentTransaction(FundedTransaction funded, List<OutPoint> inputs) {
         changeSat.forEach(sat -> payments.add(new Payment(sat, change.next())));
         payments.sort(Comparator.comparingLong(Payment::amountSat).thenComparing(Payment::script));
         Transaction tx = unsigned(coins, payments);
-        for (int i = 0; i < coins.size(); i++) {
-            WitnessSigning.sign(tx, i, coins.get(i).amountSat(), keys.privateKey(coins.get(i).path()));
-        }
+        WitnessSigning.sign(tx, IntStream.range(0, coins.size()).boxed().collect(Collectors.toMap(i -> i, coins::get)),
+                keys, coins.stream().collect(Collectors.toMap(OwnOutput::outPoint, OwnOutput::output))::get);
         FundedTransaction funded = new FundedTransaction(Bytes.wrap(tx.serialize()),
                 Bytes32.wrap(tx.getTxId().serialize()), payments.indexOf(asked), selection.feeSat());
         return new PaymentTransaction(funded, coins.stream().map(OwnOutput::outPoint).toList());

@@ -25,6 +25,7 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.crypto.DeterministicKey;
@@ -58,7 +59,11 @@ final class SeedCoins {
     }
 
     SeedCoins(DeterministicKey account, WalletStore store, LedgerListener listener) {
-        this.keys = new WalletKeys(account);
+        this(new WalletKeys(account), store, listener);
+    }
+
+    SeedCoins(WalletKeys keys, WalletStore store, LedgerListener listener) {
+        this.keys = keys;
         this.listener = listener;
         this.ledger = new WalletLedger(keys, listener);
         WalletState state = new WalletState(store, keys.accountId());
@@ -226,6 +231,13 @@ final class SeedCoins {
     synchronized Bytes takeScript(Branch branch) {
         Bytes script = keys.takeNext(branch);
         expectedAddresses += branch == Branch.EXTERNAL ? 1 : 0;
+        reservedCoins.save();
+        return script;
+    }
+
+    synchronized Bytes takeTaprootScript() {
+        Bytes script = keys.takeTaproot();
+        expectedAddresses++;
         reservedCoins.save();
         return script;
     }
@@ -405,8 +417,21 @@ final class SeedCoins {
         }
     }
 
-    synchronized Bytes sign(Bytes transaction, Optional<ChainTransaction> parent) {
-        return WitnessSigning.signBare(transaction, parent, keys,
-                spent -> ledger.own(spent).or(() -> parent.flatMap(from -> ledger.ownIn(from, spent))));
+    private Optional<OwnOutput> own(OutPoint spent, Optional<ChainTransaction> parent) {
+        return ledger.own(spent).or(() -> parent.flatMap(from -> ledger.ownIn(from, spent)));
+    }
+
+    /** The outputs of others that must be looked up to sign a transaction: none without a taproot input of ours. */
+    synchronized List<OutPoint> unknownToSign(ChainTransaction transaction, Optional<ChainTransaction> parent) {
+        List<OutPoint> spent = transaction.inputs().stream().map(ChainTransaction.Input::outPoint).toList();
+        return spent.stream().flatMap(input -> own(input, parent).stream()).noneMatch(coin -> coin.path().taproot())
+                ? List.of() : spent.stream().filter(input -> own(input, parent).isEmpty()
+                        && parent.filter(from -> from.txid().equals(input.txid())).isEmpty()).toList();
+    }
+
+    /** @param others those of {@link #unknownToSign} */
+    synchronized Bytes sign(Bytes transaction, Optional<ChainTransaction> parent,
+            Map<OutPoint, TransactionOutput> others) {
+        return WitnessSigning.signBare(transaction, parent, keys, spent -> own(spent, parent), others);
     }
 }

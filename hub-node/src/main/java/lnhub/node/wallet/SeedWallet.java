@@ -31,6 +31,8 @@ import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.Taproot;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.BitcoinNetwork;
@@ -38,7 +40,7 @@ import org.bitcoinj.base.SegwitAddress;
 import org.bitcoinj.crypto.DeterministicKey;
 
 /**
- * The hub's coins, kept by P2WPKH keys of one account (BIP 84) in this process. Beside the chain there is a small store
+ * The hub's coins, kept by the keys of {@link WalletKeys} in this process. Beside the chain there is a small store
  * (see {@link WalletState}) with the keys handed out, the coins reserved, and those that the chain had some blocks ago:
  * from there it is read on at a start, and all that has to do with coins waits for that. Only coins in a block are
  * spent, and each is looked up in the chain's and the mempool's view before a transaction is handed out, so that even a
@@ -85,13 +87,17 @@ public final class SeedWallet implements Wallet, FeeUtxos {
     /** The same, with a list of its transactions. */
     public static SeedWallet open(Chain chain, DeterministicKey account, BitcoinNetwork network,
             IntSupplier birthHeight, WalletStore store, TransactionLog transactions) {
-        return open(chain, account, network, birthHeight, store, transactions, RECOVERY_WINDOW);
+        return open(chain, account, Optional.empty(), network, birthHeight, store, transactions, RECOVERY_WINDOW);
     }
 
-    /** @param recoveryWindow at least {@link #RECOVERY_WINDOW} */
-    public static SeedWallet open(Chain chain, DeterministicKey account, BitcoinNetwork network,
-            IntSupplier birthHeight, WalletStore store, TransactionLog transactions, int recoveryWindow) {
-        SeedCoins coins = new SeedCoins(account, store, transactions.whileHeld(store));
+    /**
+     * @param taproot the account of its taproot addresses (m/86'/coin'/account')
+     * @param recoveryWindow at least {@link #RECOVERY_WINDOW}
+     */
+    public static SeedWallet open(Chain chain, DeterministicKey account, Optional<DeterministicKey> taproot,
+            BitcoinNetwork network, IntSupplier birthHeight, WalletStore store, TransactionLog transactions,
+            int recoveryWindow) {
+        SeedCoins coins = new SeedCoins(new WalletKeys(account, taproot), store, transactions.whileHeld(store));
         coins.widenWindow(recoveryWindow);
         return start(chain, network, birthHeight, coins, Sweeper.FIRST_ROUND_AFTER);
     }
@@ -113,6 +119,11 @@ public final class SeedWallet implements Wallet, FeeUtxos {
         return ready.thenApply(synced -> address(coins.takeScript(Branch.EXTERNAL)));
     }
 
+    @Override
+    public CompletionStage<String> newTaprootAddress() {
+        return ready.thenApply(synced -> address(coins.takeTaprootScript()));
+    }
+
     /** At once: what is ours on chain must go somewhere while that is read, or where its blocks are gone. */
     @Override
     public CompletionStage<String> closingAddress() {
@@ -130,7 +141,8 @@ public final class SeedWallet implements Wallet, FeeUtxos {
     }
 
     private String address(Bytes script) {
-        return SegwitAddress.fromProgram(network, 0, script.slice(2, script.length()).toArray()).toBech32();
+        return SegwitAddress.fromProgram(network, Taproot.isScript(script) ? 1 : 0,
+                script.slice(2, script.length()).toArray()).toBech32();
     }
 
     @Override
@@ -283,8 +295,22 @@ public final class SeedWallet implements Wallet, FeeUtxos {
 
     @Override
     public CompletionStage<Bytes> signFeeInputs(Bytes transaction, Optional<Bytes> parent) {
-        return ready.thenRun(() -> mempool.requireAnsweredParents(transaction))
-                .thenApply(answered -> coins.sign(transaction, parent.map(ChainTransaction::parse)));
+        return ready.thenRun(() -> mempool.requireAnsweredParents(transaction)).thenCompose(answered -> {
+            Optional<ChainTransaction> from = parent.map(ChainTransaction::parse);
+            return outputs(coins.unknownToSign(ChainTransaction.parse(transaction), from))
+                    .thenApply(others -> coins.sign(transaction, from, others));
+        });
+    }
+
+    /** Blocks are asked first: the transaction that this one replaces has spent the outputs in the mempool. */
+    private CompletionStage<Map<OutPoint, TransactionOutput>> outputs(List<OutPoint> outPoints) {
+        Map<OutPoint, TransactionOutput> found = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(outPoints.stream().map(outPoint -> chain.unspentOutput(outPoint)
+                .thenCompose(mined -> mined.isPresent() ? CompletableFuture.completedFuture(mined)
+                        : chain.spendableOutput(outPoint))
+                .thenAccept(known -> known.ifPresent(output ->
+                        found.put(outPoint, new TransactionOutput(output.amountSat(), output.scriptPubkey()))))
+                .toCompletableFuture()).toArray(CompletableFuture<?>[]::new)).thenApply(_ -> found);
     }
 
     @Override

@@ -17,18 +17,20 @@ import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
+import lnhub.protocol.transactions.Taproot;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.crypto.DeterministicKey;
 
 /**
  * The P2WPKH keys of one account (BIP 84), in branches of children. Scripts are known some way ahead of what was handed
- * out, so that a rescan without the wallet's store finds the coins.
+ * out, so that a rescan without the wallet's store finds the coins. Each index of an address also has a taproot key, in
+ * an account of its own (BIP 86). Only one of the two is handed out, so one count and one window serve both.
  */
 final class WalletKeys {
     /** How many unused keys for change in a row a rescan looks past. The wallet never leaves more. */
     static final int GAP = 1_000;
-    /** Of addresses, in twenty megabytes at most. */
+    /** Of addresses, in forty megabytes at most. */
     private static final int MOST_FURTHER = 100_000;
     /** All that channels are ever closed to. Who has more channels uses some twice, which links them on chain. */
     static final int CLOSING_KEYS = 1_000;
@@ -38,6 +40,7 @@ final class WalletKeys {
     private final int[] derived = new int[branches.length];
     private final Map<Bytes, Path> byScript = new HashMap<>();
     private final Bytes account;
+    private final Optional<Parent> taproot;
     /** The same as {@link #GAP} for addresses, of which clients may leave any number unused. */
     private int window = SeedWallet.RECOVERY_WINDOW;
     private int further;
@@ -54,7 +57,10 @@ final class WalletKeys {
         CLOSING
     }
 
-    record Path(Branch branch, int index) {
+    record Path(Branch branch, int index, boolean taproot) {
+        Path(Branch branch, int index) {
+            this(branch, index, false);
+        }
     }
 
     private record Parent(PrivateKey key, PublicKey point, byte[] chainCode) {
@@ -67,15 +73,24 @@ final class WalletKeys {
     }
 
     WalletKeys(DeterministicKey account) {
+        this(account, Optional.empty());
+    }
+
+    WalletKeys(DeterministicKey account, Optional<DeterministicKey> taprootAccount) {
         if (account.isPubKeyOnly()) {
             throw new IllegalArgumentException("the account key must be an extended private key");
         }
         this.account = Bytes.wrap(Hashes.hash160(account.getPubKey()));
-        Parent parent = new Child(PrivateKey.wrap(padded(account)), account.getChainCode()).asParent();
+        this.taproot = taprootAccount.map(key -> child(parent(key), Branch.EXTERNAL.ordinal()).asParent());
+        Parent parent = parent(account);
         for (Branch branch : Branch.values()) {
             branches[branch.ordinal()] = child(parent, branch.ordinal()).asParent();
             derive(branch);
         }
+    }
+
+    private static Parent parent(DeterministicKey account) {
+        return new Child(PrivateKey.wrap(padded(account)), account.getChainCode()).asParent();
     }
 
     private static byte[] padded(DeterministicKey account) {
@@ -105,9 +120,19 @@ final class WalletKeys {
             case CLOSING -> CLOSING_KEYS;
         };
         for (; derived[of] < end; derived[of]++) {
-            Path path = new Path(branch, derived[of]);
-            byScript.put(script(privateKey(path)), path);
+            watch(new Path(branch, derived[of]));
+            if (branch == Branch.EXTERNAL && taproot.isPresent()) {
+                watch(new Path(branch, derived[of], true));
+            }
         }
+    }
+
+    private void watch(Path path) {
+        byScript.put(script(path), path);
+    }
+
+    private Bytes script(Path path) {
+        return path.taproot ? Taproot.script(privateKey(path)) : script(privateKey(path));
     }
 
     /** BIP 141: version 0 and the key's hash. */
@@ -139,7 +164,14 @@ final class WalletKeys {
     }
 
     PrivateKey privateKey(Path path) {
-        return child(branches[path.branch.ordinal()], path.index).key;
+        return path.taproot ? Taproot.outputKey(child(taproot.orElseThrow(), path.index).key)
+                : child(branches[path.branch.ordinal()], path.index).key;
+    }
+
+    Bytes takeTaproot() {
+        Bytes script = script(new Path(Branch.EXTERNAL, next(Branch.EXTERNAL), true));
+        advance(Branch.EXTERNAL, next(Branch.EXTERNAL) + 1);
+        return script;
     }
 
     Bytes takeNext(Branch branch) {

@@ -3,8 +3,11 @@ package lnhub.node.wallet;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import lnhub.actors.chain.PayToAnchor;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.protocol.claims.ChainTransaction;
@@ -13,6 +16,7 @@ import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.transactions.DerSignature;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.base.Coin;
@@ -65,20 +69,47 @@ final class WitnessSigning {
      * @throws IllegalArgumentException when one of them is not the wallet's own
      */
     static Bytes signBare(Bytes transaction, Optional<ChainTransaction> parent, WalletKeys keys,
-            Function<OutPoint, Optional<OwnOutput>> own) {
+            Function<OutPoint, Optional<OwnOutput>> own, Map<OutPoint, TransactionOutput> others) {
         Transaction tx = parse(transaction);
+        Map<Integer, OwnOutput> coins = new TreeMap<>();
         for (int i = 0; i < tx.getInputs().size(); i++) {
             TransactionInput input = tx.getInput(i);
             if (isBare(input, parent)) {
-                OwnOutput coin = own.apply(outPoint(input)).orElseThrow(() -> notOurs(input));
-                sign(tx, i, coin.amountSat(), keys.privateKey(coin.path()));
+                coins.put(i, own.apply(outPoint(input)).orElseThrow(() -> notOurs(input)));
             }
         }
+        sign(tx, coins, keys, spent -> own.apply(spent).map(OwnOutput::output)
+                .or(() -> parent.filter(from -> from.txid().equals(spent.txid())
+                        && Integer.compareUnsigned(spent.index(), from.outputs().size()) < 0)
+                        .map(from -> from.outputs().get(spent.index())))
+                .or(() -> Optional.ofNullable(others.get(spent)))
+                .orElseThrow(() -> new IllegalArgumentException("a taproot input signs the outputs of all inputs, and "
+                        + spent.txid().reversed() + ":" + spent.index() + " is not in the chain")));
         return Bytes.wrap(tx.serialize());
     }
 
+    /**
+     * @param coins what is to be signed, by the index of its input
+     * @param outputs of all inputs; asked only if one of the coins is a taproot output
+     */
+    static void sign(Transaction tx, Map<Integer, OwnOutput> coins, WalletKeys keys,
+            Function<OutPoint, TransactionOutput> outputs) {
+        Optional<IntFunction<Bytes32>> taproot = coins.values().stream().filter(coin -> coin.path().taproot()).findAny()
+                .map(_ -> ChainTransaction.parse(Bytes.wrap(tx.serialize())).unsigned().taprootSighashes(
+                        tx.getInputs().stream().map(WitnessSigning::outPoint).map(outputs).toList()));
+        coins.forEach((index, coin) -> {
+            PrivateKey key = keys.privateKey(coin.path());
+            if (coin.path().taproot()) {
+                tx.replaceInput(index, tx.getInput(index).withWitness(TransactionWitness.of(
+                        List.of(Secp256k1.signSchnorr(taproot.orElseThrow().apply(index), key).unsafeArray()))));
+            } else {
+                sign(tx, index, coin.amountSat(), key);
+            }
+        });
+    }
+
     /** Signs a P2WPKH input with SIGHASH_ALL. BIP 143: the script code is the P2PKH script of the key's hash. */
-    static void sign(Transaction tx, int index, long amountSat, PrivateKey key) {
+    private static void sign(Transaction tx, int index, long amountSat, PrivateKey key) {
         byte[] publicKey = key.publicKey().toArray();
         byte[] scriptCode = new byte[25];
         scriptCode[0] = 0x76;

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -158,7 +159,8 @@ class SeedWalletTest extends SeedWalletFixture {
         regtest.generate(1, keys.takeNext(WalletKeys.Branch.EXTERNAL));
         try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(tables), 2)) {
             Schema.migrate(database);
-            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store(),
+            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), Optional.empty(), BitcoinNetwork.REGTEST,
+                    () -> 0, kept.store(),
                     TransactionLog.open(new WalletTransactions(database), InstantSource.system(), _ -> { }), window);
 
             assertThat(get(wallet.utxos())).hasSize(found ? 1 : 0);

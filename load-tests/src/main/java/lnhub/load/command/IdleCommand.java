@@ -25,6 +25,9 @@ public final class IdleCommand implements Callable<Integer> {
     @Option(names = "--forwards", defaultValue = "0", paramLabel = "N",
             description = "are in the history when its lists are asked for (default: ${DEFAULT-VALUE})")
     private int forwards;
+    @Option(names = "--books", description = "spread the forwards over a year and all channels, and time the books")
+    private boolean books;
+
     @Option(names = "--json", description = "print the report as JSON in the last line")
     private boolean json;
 
@@ -37,7 +40,7 @@ public final class IdleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        IdleSettings settings = terminal.settings(() -> new IdleSettings(channels, busy, forwards));
+        IdleSettings settings = terminal.settings(() -> new IdleSettings(channels, busy, forwards, books));
         IdleRun run = new IdleRun(settings, terminal::tell);
         return LastWords.of(Thread.currentThread()::interrupt, () -> {
             IdleReport report = run.run();

@@ -71,9 +71,12 @@ public final class IdleRun {
         hub.connectIdle();
         progress.accept("all are there");
         IdleReport.Rest full = rest(hub);
-        List<IdleReport.Answer> answers = lists(hub);
+        List<IdleReport.Answer> answers = new ArrayList<>(settings.books() ? List.of() : lists(hub));
         progress.accept("the hub is killed and started again");
         IdleReport.Start start = startAgain(hub, flood);
+        if (settings.books()) {
+            answers.addAll(books(hub));
+        }
         List<String> wrong = new ArrayList<>(hub.crowd().faults());
         wrong.addAll(flood.measurements().wrong());
         wrong.addAll(FloodRun.lost(hub.hub(), hub.conservation()));
@@ -88,13 +91,22 @@ public final class IdleRun {
 
     private List<IdleReport.Answer> lists(FloodedHub hub) {
         progress.accept("its lists are asked for");
-        LocalCluster cluster = hub.hub().cluster().orElseThrow();
+        fillHistory(hub);
+        return Lists.measure(hub.hub().client(), settings.forwards());
+    }
+
+    /** After the restart, whose order of channels these forwards would change. */
+    private List<IdleReport.Answer> books(FloodedHub hub) throws IOException, InterruptedException {
+        fillHistory(hub);
+        return new BookTimes(hub.hub(), progress).measure(settings.forwards());
+    }
+
+    private void fillHistory(FloodedHub hub) {
         try {
-            OldForwards.write(cluster.database(), settings.forwards(), progress);
+            OldForwards.write(hub.hub().cluster().orElseThrow().database(), settings, progress);
         } catch (SQLException failed) {
             throw new IllegalStateException("the history could not be written: " + failed.getMessage(), failed);
         }
-        return Lists.measure(hub.hub().client(), settings.forwards());
     }
 
     // --- at rest ---

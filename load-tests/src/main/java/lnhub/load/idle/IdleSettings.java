@@ -11,8 +11,9 @@ import lnhub.node.sandbox.processes.HubProcess;
  * @param channels in all, each peer has {@link #CHANNELS_EACH}
  * @param busy of them have forwarded something before the hub starts again
  * @param forwards are put into its history
+ * @param books whether they are of a year and of all channels, and the books are timed in place of the lists
  */
-public record IdleSettings(int channels, int busy, int forwards) {
+public record IdleSettings(int channels, int busy, int forwards, boolean books) {
     /** A hub lets no peer open more of them at once. */
     public static final int CHANNELS_EACH = 8;
     private static final int MOST = 80_000;

@@ -17,7 +17,8 @@ class IdleIT {
 
     @Test
     void channelsThatNobodyUsesCostLittleAndKeepNobodyWaiting() throws Exception {
-        IdleReport report = new IdleRun(new IdleSettings(1_000, 40, 10_000), MEASURED_SECONDS, System.out::println)
+        IdleReport report = new IdleRun(new IdleSettings(1_000, 40, 10_000, false), MEASURED_SECONDS,
+                System.out::println)
                 .run();
         System.out.println(report.text());
         assertThat(report.wrong()).isEmpty();

@@ -113,12 +113,13 @@ final class LightningService extends BackupService {
         Answers.one(caller, () -> {
             Requests.refuse(request, "account");
             AddressType type = request.getType();
-            // Whoever wants p2tr gets p2wkh, which is paid as well: web interfaces ask for p2tr unless told otherwise.
             if (type == AddressType.NESTED_PUBKEY_HASH || type == AddressType.UNUSED_NESTED_PUBKEY_HASH
                     || type == AddressType.UNRECOGNIZED) {
-                throw Requests.invalid("type must be WITNESS_PUBKEY_HASH (p2wkh), got " + type);
+                throw Requests.invalid("type must be WITNESS_PUBKEY_HASH (p2wkh) or TAPROOT_PUBKEY (p2tr), got "
+                        + type);
             }
-            return node.newAddress();
+            return type == AddressType.TAPROOT_PUBKEY || type == AddressType.UNUSED_TAPROOT_PUBKEY
+                    ? node.wallet().newTaprootAddress() : node.newAddress();
         }, address -> NewAddressResponse.newBuilder().setAddress(address).build());
     }
 

@@ -10,10 +10,14 @@ import lnhub.ops.hubrpc.AddOfferRequest;
 import lnhub.ops.hubrpc.AddOfferResponse;
 import lnhub.ops.hubrpc.DecodeOfferRequest;
 import lnhub.ops.hubrpc.DecodeOfferResponse;
+import lnhub.ops.hubrpc.DisableOfferRequest;
 import lnhub.ops.hubrpc.FetchInvoiceRequest;
 import lnhub.ops.hubrpc.FetchInvoiceResponse;
+import lnhub.ops.hubrpc.ListOffersRequest;
+import lnhub.ops.hubrpc.ListOffersResponse;
 import lnhub.ops.hubrpc.OfferPath;
 import lnhub.ops.hubrpc.OffersGrpc;
+import lnhub.ops.hubrpc.OwnOffer;
 import lnhub.protocol.blinding.BlindedPath;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.offer.Bolt12Offer;
@@ -23,6 +27,7 @@ import lnhub.protocol.units.Bytes32;
 /** The calls for BOLT 12 offers. */
 final class OfferService extends OffersGrpc.OffersImplBase {
     private static final long USUAL_TIMEOUT_SECONDS = 30;
+    private static final int USUAL_OFFERS = 1_000;
 
     private final NodeApi node;
 
@@ -32,9 +37,29 @@ final class OfferService extends OffersGrpc.OffersImplBase {
 
     @Override
     public void addOffer(AddOfferRequest request, StreamObserver<AddOfferResponse> caller) {
-        Answers.one(caller, () -> CompletableFuture.completedStage(node.offers().add(new OfferApi.NewOffer(
-                given(request.getAmountMsat()), request.getDescription(), Requests.optional(request.getIssuer()),
-                given(request.getExpiry())))), text -> AddOfferResponse.newBuilder().setOffer(text).build());
+        Answers.one(caller, () -> node.offers().add(new OfferApi.NewOffer(given(request.getAmountMsat()),
+                request.getDescription(), Requests.optional(request.getIssuer()), given(request.getExpiry()))),
+                offer -> AddOfferResponse.newBuilder().setOffer(offer.text())
+                        .setOfferId(offer.decoded().offer().id().toHex()).build());
+    }
+
+    @Override
+    public void listOffers(ListOffersRequest request, StreamObserver<ListOffersResponse> caller) {
+        Answers.one(caller, () -> node.offers().list(request.getIndexOffset(),
+                        request.getMaxOffers() == 0 ? USUAL_OFFERS : request.getMaxOffers()),
+                page -> ListOffersResponse.newBuilder().addAllOffers(page.stream().map(OfferService::own).toList())
+                        .setLastIndexOffset(page.isEmpty() ? 0 : page.getLast().number()).build());
+    }
+
+    @Override
+    public void disableOffer(DisableOfferRequest request, StreamObserver<OwnOffer> caller) {
+        Answers.one(caller, () -> node.offers().disable(request.getOffer()), OfferService::own);
+    }
+
+    private static OwnOffer own(OfferApi.Own offer) {
+        return OwnOffer.newBuilder().setOfferId(offer.decoded().offer().id().toHex()).setOffer(offer.text())
+                .setCreationDate(offer.created().getEpochSecond()).setDisabled(offer.disabled())
+                .setDecoded(decoded(offer.decoded())).build();
     }
 
     @Override

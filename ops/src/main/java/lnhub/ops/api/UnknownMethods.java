@@ -11,6 +11,7 @@ import io.grpc.Status;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.List;
+import lnhub.ops.chainrpc.ChainKitGrpc;
 import lnhub.ops.chainrpc.ChainNotifierGrpc;
 import lnhub.ops.hubrpc.BooksGrpc;
 import lnhub.ops.hubrpc.FeesGrpc;
@@ -36,7 +37,8 @@ final class UnknownMethods extends HandlerRegistry {
             WalletKitGrpc.getServiceDescriptor(), ChainNotifierGrpc.getServiceDescriptor(),
             PeersGrpc.getServiceDescriptor(), SignerGrpc.getServiceDescriptor(),
             HubGrpc.getServiceDescriptor(), FeesGrpc.getServiceDescriptor(), PageGrpc.getServiceDescriptor(),
-            OffersGrpc.getServiceDescriptor(), SplicesGrpc.getServiceDescriptor(), BooksGrpc.getServiceDescriptor());
+            OffersGrpc.getServiceDescriptor(), SplicesGrpc.getServiceDescriptor(), BooksGrpc.getServiceDescriptor(),
+            ChainKitGrpc.getServiceDescriptor());
 
     /** lndmon ends itself for any other answer, and cannot be told not to ask. */
     private static final String TOWERS = "wtclientrpc.WatchtowerClient/";

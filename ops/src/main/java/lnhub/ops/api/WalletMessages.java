@@ -18,14 +18,18 @@ import lnhub.ops.lnrpc.OutPoint;
 import lnhub.ops.lnrpc.TransactionDetails;
 import lnhub.ops.lnrpc.Utxo;
 import lnhub.ops.walletrpc.Account;
+import lnhub.ops.walletrpc.AccountWithAddresses;
+import lnhub.ops.walletrpc.AddressProperty;
 import lnhub.ops.walletrpc.ListAccountsRequest;
 import lnhub.ops.walletrpc.ListAccountsResponse;
+import lnhub.ops.walletrpc.ListAddressesResponse;
 import lnhub.ops.walletrpc.ListSweepsRequest;
 import lnhub.ops.walletrpc.ListSweepsResponse;
 import lnhub.ops.walletrpc.ListUnspentRequest;
 import lnhub.ops.walletrpc.PendingSweep;
 import lnhub.ops.walletrpc.PendingSweepsResponse;
 import lnhub.protocol.channel.enforcement.PendingClaim;
+import lnhub.protocol.transactions.Taproot;
 
 /** The node's money on chain in lnd's messages. */
 final class WalletMessages {
@@ -42,10 +46,17 @@ final class WalletMessages {
         }
     }
 
-    /**
-     * One for each type of address that may be asked for: clients look here before they ask for a taproot address,
-     * which {@link LightningService#newAddress} answers with what the wallet has.
-     */
+    static ListAddressesResponse addresses(List<WalletApi.Address> all) {
+        ListAddressesResponse.Builder response = ListAddressesResponse.newBuilder();
+        Stream.of(WITNESS_PUBKEY_HASH, TAPROOT_PUBKEY).forEach(type -> response.addAccountWithAddresses(
+                AccountWithAddresses.newBuilder().setName(ACCOUNT).setAddressType(type).addAllAddresses(all.stream()
+                        .filter(each -> each.taproot() == (type == TAPROOT_PUBKEY))
+                        .map(each -> AddressProperty.newBuilder().setAddress(each.address())
+                                .setIsInternal(each.internal()).setBalance(each.balanceSat()).build()).toList())));
+        return response.build();
+    }
+
+    /** One for each type of address: clients look here before they ask for a taproot address. */
     static ListAccountsResponse accounts(ListAccountsRequest request) {
         var response = ListAccountsResponse.newBuilder();
         if (request.getName().isEmpty() || request.getName().equals(ACCOUNT)) {
@@ -75,7 +86,8 @@ final class WalletMessages {
     }
 
     static List<Utxo> coins(List<Coin> coins) {
-        return coins.stream().map(coin -> Utxo.newBuilder().setAddressType(AddressType.WITNESS_PUBKEY_HASH)
+        return coins.stream().map(coin -> Utxo.newBuilder().setAddressType(Taproot.isScript(coin.scriptPubkey())
+                        ? AddressType.TAPROOT_PUBKEY : AddressType.WITNESS_PUBKEY_HASH)
                 .setAddress(coin.address()).setAmountSat(coin.amountSat()).setPkScript(coin.scriptPubkey().toHex())
                 .setOutpoint(outPoint(coin.outPoint())).setConfirmations(coin.confirmations()).build()).toList();
     }

@@ -22,6 +22,7 @@ import javax.net.ssl.SSLException;
 import lnhub.ops.access.AccessCheck;
 import lnhub.ops.access.CallPermissions;
 import lnhub.ops.access.ClientAccess;
+import lnhub.ops.chainrpc.ChainKitGrpc;
 import lnhub.ops.hubrpc.BooksGrpc;
 import lnhub.ops.hubrpc.FeesGrpc;
 import lnhub.ops.hubrpc.HubGrpc;
@@ -32,6 +33,7 @@ import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.StateGrpc;
 import lnhub.ops.peersrpc.PeersGrpc;
 import lnhub.ops.routerrpc.RouterGrpc;
+import lnhub.ops.signrpc.SignerGrpc;
 import lnhub.ops.verrpc.VersionerGrpc;
 import lnhub.ops.walletrpc.WalletKitGrpc;
 
@@ -153,6 +155,14 @@ public final class NodeClient implements AutoCloseable {
 
     public WalletKitGrpc.WalletKitBlockingStub walletKit() {
         return WalletKitGrpc.newBlockingStub(channel);
+    }
+
+    public ChainKitGrpc.ChainKitBlockingStub chainKit() {
+        return ChainKitGrpc.newBlockingStub(channel);
+    }
+
+    public SignerGrpc.SignerBlockingStub signer() {
+        return SignerGrpc.newBlockingStub(channel);
     }
 
     public BooksGrpc.BooksBlockingStub books() {

@@ -11,6 +11,7 @@ import lnhub.ops.lnrpc.GetStateRequest;
 import lnhub.ops.lnrpc.LightningAddress;
 import lnhub.ops.lnrpc.ListPeersRequest;
 import lnhub.ops.lnrpc.NewAddressRequest;
+import lnhub.ops.lnrpc.NewAddressResponse;
 import lnhub.ops.lnrpc.SendCoinsRequest;
 import lnhub.ops.lnrpc.StopRequest;
 import lnhub.ops.lnrpc.WalletBalanceRequest;
@@ -41,12 +42,10 @@ final class NodeVerbs {
 
     @Command(name = "newaddress", description = "Make a new address of the node's wallet.")
     static final class NewAddress extends Verb {
-        /** Who asks for a taproot address is answered as over the API. */
         private static final Map<String, AddressType> TYPES = Map.of("p2wkh", AddressType.WITNESS_PUBKEY_HASH,
                 "p2tr", AddressType.TAPROOT_PUBKEY);
 
-        @Parameters(paramLabel = "TYPE", defaultValue = "p2wkh",
-                description = "p2wkh; for p2tr that is what you get, too, since the wallet has no others")
+        @Parameters(paramLabel = "TYPE", defaultValue = "p2wkh", description = "p2wkh (default) or p2tr")
         private String type;
 
         @Override
@@ -54,12 +53,12 @@ final class NodeVerbs {
             if (!TYPES.containsKey(type)) {
                 throw wrong("the address type must be p2wkh or p2tr, got " + type);
             }
-            int done = print(node.lightning().newAddress(
-                    NewAddressRequest.newBuilder().setType(TYPES.get(type)).build()));
-            if (type.equals("p2tr")) {
-                progress("this is a p2wkh address, the only kind that the wallet has: it is paid as well");
+            NewAddressResponse answer = node.lightning().newAddress(
+                    NewAddressRequest.newBuilder().setType(TYPES.get(type)).build());
+            if (type.equals("p2tr") && !answer.getAddress().matches("[a-z]+1p.*")) {
+                progress("this is a p2wkh address: taproot addresses begin when the upgrade is committed");
             }
-            return done;
+            return print(answer);
         }
     }
 

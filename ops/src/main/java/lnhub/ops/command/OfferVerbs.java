@@ -2,8 +2,10 @@ package lnhub.ops.command;
 
 import lnhub.ops.hubrpc.AddOfferRequest;
 import lnhub.ops.hubrpc.DecodeOfferRequest;
+import lnhub.ops.hubrpc.DisableOfferRequest;
 import lnhub.ops.hubrpc.FetchInvoiceRequest;
 import lnhub.ops.hubrpc.FetchInvoiceResponse;
+import lnhub.ops.hubrpc.ListOffersRequest;
 import lnhub.ops.routerrpc.SendPaymentRequest;
 import lnhub.protocol.invoice.Invoice;
 import picocli.CommandLine.Command;
@@ -48,13 +50,38 @@ final class OfferVerbs {
         @Option(names = "--issuer", description = "who offers it", converter = Arguments.Verbatim.class)
         private String issuer = "";
 
-        @Option(names = "--expiry", paramLabel = "SECONDS", description = "default: never; an offer cannot be revoked")
+        @Option(names = "--expiry", paramLabel = "SECONDS", description = "default: never")
         private long expiry;
 
         @Override
         int ask(NodeClient node) {
             return print(node.offers().addOffer(AddOfferRequest.newBuilder().setAmountMsat(amount.msat(this))
                     .setDescription(description).setIssuer(issuer).setExpiry(expiry).build()));
+        }
+    }
+
+    @Command(name = "listoffers", description = "List the node's BOLT 12 offers, the oldest first.")
+    static final class ListOffers extends Verb {
+        @Option(names = "--index_offset", description = "last_index_offset of the page before")
+        private long offset;
+        @Option(names = "--max_offers", description = "at most 1000, which is the default")
+        private int most;
+
+        @Override
+        int ask(NodeClient node) {
+            return print(node.offers().listOffers(
+                    ListOffersRequest.newBuilder().setIndexOffset(offset).setMaxOffers(most).build()));
+        }
+    }
+
+    @Command(name = "disableoffer", description = "End an offer for good: no invoice is given for it any more.")
+    static final class DisableOffer extends Verb {
+        @Parameters(paramLabel = "OFFER", description = "its offer_id, or its text")
+        private String offer;
+
+        @Override
+        int ask(NodeClient node) {
+            return print(node.offers().disableOffer(DisableOfferRequest.newBuilder().setOffer(offer).build()));
         }
     }
 

@@ -40,6 +40,9 @@ record TypedPeriod(LocalDate first, LocalDate last) {
 
     private static TypedPeriod calendar(String typed, String text) {
         List<String> parts = new ArrayList<>(List.of(text.split("[-/., ]+")));
+        if (parts.isEmpty()) {
+            throw new DateTimeException("only separators");
+        }
         boolean yearFirst = parts.getFirst().matches("\\d{4}");
         if (parts.size() > 3 || !yearFirst && !parts.getLast().matches("\\d{4}")) {
             throw new DateTimeException("no year");

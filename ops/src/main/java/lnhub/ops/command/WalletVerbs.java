@@ -3,7 +3,9 @@ package lnhub.ops.command;
 import lnhub.ops.lnrpc.GetTransactionsRequest;
 import lnhub.ops.lnrpc.ListUnspentRequest;
 import lnhub.ops.walletrpc.EstimateFeeRequest;
+import lnhub.ops.walletrpc.GetTransactionRequest;
 import lnhub.ops.walletrpc.ListAccountsRequest;
+import lnhub.ops.walletrpc.ListAddressesRequest;
 import lnhub.ops.walletrpc.ListSweepsRequest;
 import lnhub.ops.walletrpc.PendingSweepsRequest;
 import picocli.CommandLine.Command;
@@ -57,10 +59,35 @@ final class WalletVerbs {
         PendingSweeps.class, ListSweeps.class, Accounts.class, TransactionVerbs.PublishTx.class,
         TransactionVerbs.LabelTx.class, TransactionVerbs.BumpFee.class, TransactionVerbs.BumpForceCloseFee.class,
         LeaseVerbs.LeaseOutput.class, LeaseVerbs.ReleaseOutput.class, LeaseVerbs.ListLeases.class,
-        PsbtVerbs.Psbt.class})
+        PsbtVerbs.Psbt.class, Addresses.class, GetTx.class})
     static final class Wallet {
         @Option(names = {"-h", "--help"}, usageHelp = true, description = "show this help")
         private boolean help;
+    }
+
+    @Command(name = "addresses", description = "List the wallet's addresses, with their balances.")
+    static final class Addresses extends Verb {
+        @Parameters(arity = "0..1", paramLabel = "list", description = "as in lncli; may be left out")
+        private String word = "list";
+
+        @Override
+        int ask(NodeClient node) {
+            if (!word.equals("list")) {
+                throw wrong("addresses can only be listed, got " + word);
+            }
+            return print(node.walletKit().listAddresses(ListAddressesRequest.getDefaultInstance()));
+        }
+    }
+
+    @Command(name = "gettx", description = "Show a transaction of the wallet.")
+    static final class GetTx extends Verb {
+        @Parameters(paramLabel = "TXID")
+        private String txid;
+
+        @Override
+        int ask(NodeClient node) {
+            return print(node.walletKit().getTransaction(GetTransactionRequest.newBuilder().setTxid(txid).build()));
+        }
     }
 
     @Command(name = "estimatefeerate", description = "Estimate the fee rate of a transaction that shall confirm soon.")

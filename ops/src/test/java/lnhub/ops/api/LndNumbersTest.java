@@ -36,6 +36,7 @@ class LndNumbersTest {
             lnhub.ops.signrpc.KeyLocator.getDescriptor().getFile(),
             lnhub.ops.walletrpc.EstimateFeeRequest.getDescriptor().getFile(),
             lnhub.ops.verrpc.VersionRequest.getDescriptor().getFile(),
+            lnhub.ops.chainrpc.GetBlockRequest.getDescriptor().getFile(),
             lnhub.ops.chainrpc.BlockEpoch.getDescriptor().getFile());
 
     @Test

@@ -11,13 +11,11 @@ import org.junit.jupiter.api.Test;
 /** What flags and values of lncli's ask for, and which ones are refused. */
 @Tag("ci")
 class VerbFlagsTest extends VerbsFixture {
-    /** As over the API, whoever wants one gets what the wallet has; but is told. */
     @Test
-    void aTaprootAddressIsAnsweredWithWhatTheWalletHas() throws Exception {
-        assertThat(json("newaddress", "p2tr").path("address").asText()).isEqualTo("bcrt1qfake");
-        assertThat(err.toString()).contains("this is a p2wkh address");
-        json("newaddress");
+    void anAddressIsOfTheTypeThatWasAskedFor() throws Exception {
+        assertThat(json("newaddress", "p2tr").path("address").asText()).isEqualTo("bcrt1pfake");
         assertThat(err.toString()).isEmpty();
+        assertThat(json("newaddress").path("address").asText()).startsWith("bcrt1q");
         assertThat(run("newaddress", "np2wkh")).isEqualTo(2);
         assertThat(err.toString()).contains("must be p2wkh or p2tr, got np2wkh");
     }

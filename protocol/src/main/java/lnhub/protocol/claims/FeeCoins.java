@@ -1,5 +1,6 @@
 package lnhub.protocol.claims;
 
+import lnhub.protocol.transactions.Taproot;
 import lnhub.protocol.units.Bytes;
 
 /** Which UTXOs of a wallet can pay the fees of claims. */
@@ -10,15 +11,15 @@ public final class FeeCoins {
     private FeeCoins() {
     }
 
-    /** The only kind of coin that claims spend. BIP 141: version 0 and a push of 20 bytes. */
-    public static boolean isP2wpkh(Bytes script) {
-        return script.length() == 22 && script.at(0) == 0 && script.at(1) == 20;
+    /** Claims spend P2WPKH and taproot UTXOs, and plan with the weight of the first, which is more. */
+    public static boolean isSpentByClaims(Bytes script) {
+        return script.length() == 22 && script.at(0) == 0 && script.at(1) == 20 || Taproot.isScript(script);
     }
 
     /** Of a coin, what pays for no claim: the fee of spending it, or all. */
     public static long wastedSat(Bytes script, long amountSat, int feeratePerKw) {
         long feeSat = Math.ceilDiv((long) (Claim.INPUT_WEIGHT + FeeInput.P2WPKH_WITNESS_SIZE) * feeratePerKw, 1000L);
-        return isP2wpkh(script) ? Math.min(amountSat, feeSat) : amountSat;
+        return isSpentByClaims(script) ? Math.min(amountSat, feeSat) : amountSat;
     }
 
     /** Whether most of a coin is wasted: anybody can send such ones, and they do not stand for the fee reserve. */

@@ -15,6 +15,7 @@ import org.bitcoinj.crypto.MnemonicException;
  * The paths never change, or funds would be lost:
  * <ul>
  * <li>m/84'/0'/0': the on-chain wallet (BIP 84); m/84'/1'/0' on every network but mainnet</li>
+ * <li>m/86'/0'/0': its taproot addresses (BIP 86); likewise m/86'/1'/0'</li>
  * <li>m/9735'/0': the node's identity</li>
  * <li>m/9735'/1': the master of all channels' keys</li>
  * <li>m/9735'/2': the master of other secrets, told apart by a purpose</li>
@@ -24,6 +25,7 @@ import org.bitcoinj.crypto.MnemonicException;
 public final class NodeSeed {
     private static final int LIGHTNING_PURPOSE = 9735;
     private static final int BIP84_PURPOSE = 84;
+    private static final int BIP86_PURPOSE = 86;
     /** SLIP 44. */
     private static final int BITCOIN = 0;
     private static final int TEST_NETWORKS = 1;
@@ -89,6 +91,10 @@ public final class NodeSeed {
     /** The account key of the on-chain wallet. @param mainnet or else a test network */
     public DeterministicKey walletAccount(boolean mainnet) {
         return derive(BIP84_PURPOSE, mainnet ? BITCOIN : TEST_NETWORKS, 0);
+    }
+
+    public DeterministicKey taprootAccount(boolean mainnet) {
+        return derive(BIP86_PURPOSE, mainnet ? BITCOIN : TEST_NETWORKS, 0);
     }
 
     private byte[] lightningKey(int index) {

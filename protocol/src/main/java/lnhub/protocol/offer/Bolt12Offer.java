@@ -103,6 +103,11 @@ public record Bolt12Offer(TlvStream records, List<Bytes32> chains, Optional<Stri
                 seal(key, Rules.only(records, type -> type != METADATA)).unsafeArray());
     }
 
+    /** The SHA-256 of its records, as Core Lightning names an offer. */
+    public Bytes32 id() {
+        return Hashes.sha256(TlvCodec.encode(records).unsafeArray());
+    }
+
     private static Bytes seal(Bytes32 key, TlvStream others) {
         return Hashes.hmacSha256(key.unsafeArray(), TlvCodec.encode(others).unsafeArray()).toBytes()
                 .slice(0, METADATA_SIZE);

@@ -140,13 +140,15 @@ public final class Psbt {
         return transaction.signed(Collections.nCopies(witnesses.size(), Bytes.EMPTY), witnesses);
     }
 
-    /** @param transaction what has become of {@link #toSign}: a signature and its key in the witness of each */
+    /** @param transaction what has become of {@link #toSign}: a signature in each witness, and for P2WPKH its key */
     public Psbt withSignatures(Collection<Integer> inputs, Bytes transaction) {
         ChainTransaction signed = ChainTransaction.parse(transaction);
         List<KeyValues> changed = new ArrayList<>(this.inputs);
         for (int input : inputs) {
             List<Bytes> witness = signed.inputs().get(input).witness();
-            changed.set(input, changed.get(input).with(InputField.PARTIAL_SIGNATURE, witness.get(1), witness.get(0)));
+            changed.set(input, witness.size() == 1
+                    ? changed.get(input).with(InputField.TAPROOT_SIGNATURE, witness.getFirst())
+                    : changed.get(input).with(InputField.PARTIAL_SIGNATURE, witness.get(1), witness.get(0)));
         }
         return new Psbt(this.transaction, global, changed, outputs);
     }

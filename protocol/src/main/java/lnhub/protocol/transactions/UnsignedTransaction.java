@@ -4,6 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -126,6 +128,33 @@ public record UnsignedTransaction(int version, List<Input> inputs, List<Transact
             default -> throw new IllegalArgumentException("sighash type " + type + " is not supported");
         };
         return cache.sighash(index, scriptCode, amountSat);
+    }
+
+    /**
+     * What a taproot input signs by its key with SIGHASH_DEFAULT, by the input's index (BIP 341, "Common signature
+     * message").
+     *
+     * @param spent the outputs of all inputs, in their order: unlike BIP 143 it commits to each
+     */
+    public IntFunction<Bytes32> taprootSighashes(List<TransactionOutput> spent) {
+        if (spent.size() != inputs.size()) {
+            throw new IllegalArgumentException(spent.size() + " spent outputs for " + inputs.size() + " inputs");
+        }
+        ByteBuffer outPoints = littleEndian(OUTPOINT_SIZE * inputs.size());
+        ByteBuffer amounts = littleEndian(8 * inputs.size());
+        ByteBuffer scripts = littleEndian(spent.stream().mapToInt(output -> fieldSize(output.scriptPubkey())).sum());
+        ByteBuffer sequences = littleEndian(4 * inputs.size());
+        for (int index = 0; index < inputs.size(); index++) {
+            putOutPoint(outPoints, inputs.get(index).outPoint);
+            amounts.putLong(spent.get(index).amountSat());
+            putField(scripts, spent.get(index).scriptPubkey());
+            sequences.putInt(inputs.get(index).sequence);
+        }
+        // The epoch and the hash type come first, and the spend type last. All three are 0.
+        ByteBuffer shared = littleEndian(2 + 4 + 4 + 5 * 32 + 1).putShort((short) 0).putInt(version).putInt(lockTime);
+        Stream.of(outPoints, amounts, scripts, sequences, putOutputs(littleEndian(size(outputs)), outputs))
+                .forEach(part -> shared.put(Hashes.sha256(part.array()).unsafeArray()));
+        return index -> Hashes.tagged("TapSighash", shared.array(), littleEndian(4).putInt(index).array());
     }
 
     /** The three hashes that all inputs share (BIP 143). A penalty can have 966 inputs. */

@@ -23,7 +23,7 @@ class FeeCoinsTest {
     @ValueSource(strings = {"", "5114" + HASH, "0020" + HASH + "15161718191a1b1c1d1e1f20", "76a914" + HASH + "88ac"})
     void anyOtherScriptPaysForNoClaim(String hex) {
         Bytes script = Bytes.fromHex(hex);
-        assertThat(FeeCoins.isP2wpkh(script)).isFalse();
+        assertThat(FeeCoins.isSpentByClaims(script)).isFalse();
         assertThat(FeeCoins.wastedSat(script, 1_000_000, 253)).isEqualTo(1_000_000);
         assertThat(FeeCoins.isCrumb(script, 1_000_000)).isTrue();
     }

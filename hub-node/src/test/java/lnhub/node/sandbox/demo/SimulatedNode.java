@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import lnhub.actors.api.AcceptorApi;
+import lnhub.actors.api.BlockApi;
 import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.ChainEventApi;
 import lnhub.actors.api.ChannelBackupApi;
@@ -32,6 +33,7 @@ import lnhub.actors.api.PortraitApi;
 import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.RoutingApi;
+import lnhub.actors.api.SharedKeyApi;
 import lnhub.actors.api.SpliceApi;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.api.WalletApi;
@@ -146,6 +148,16 @@ final class SimulatedNode implements NodeApi {
         return (BooksApi) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {BooksApi.class},
                 (_, method, _) -> method.getName().equals("check") ? CompletableFuture.completedFuture(none)
                         : CompletableFuture.failedFuture(notTold()));
+    }
+
+    @Override
+    public BlockApi blocks() {
+        throw notTold();
+    }
+
+    @Override
+    public SharedKeyApi sharedKeys() {
+        throw notTold();
     }
 
     @Override

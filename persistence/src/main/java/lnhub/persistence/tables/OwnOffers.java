@@ -1,0 +1,53 @@
+package lnhub.persistence.tables;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+import lnhub.protocol.units.Bytes32;
+
+/** The BOLT 12 offers that this node has made. */
+public final class OwnOffers {
+    public static final int MAX_LIMIT = 1_000;
+    private static final Table TABLE = Table.of("own_offer",
+            "offer_id VARBINARY(32), created_ms BIGINT, offer_text VARCHAR, disabled BOOLEAN", "offer_id");
+    private static final String SELECT = "SELECT " + TABLE.list() + ", number FROM own_offer WHERE ";
+
+    private final DataSource dataSource;
+
+    /** @param number rises in the order in which they were stored */
+    public record Row(Bytes32 id, long createdMs, String text, boolean disabled, long number) {
+    }
+
+    public OwnOffers(DataSource dataSource) {
+        this.dataSource = dataSource;
+    }
+
+    /** One that is there already stays as it is. */
+    public void add(Bytes32 id, String text, long nowMs) throws SQLException {
+        Sql.transaction(dataSource, connection ->
+                Sql.insertIfAbsent(connection, TABLE, id.unsafeArray(), nowMs, text, false));
+    }
+
+    public void disable(Bytes32 id) throws SQLException {
+        Sql.transaction(dataSource, connection ->
+                Sql.update(connection, "UPDATE own_offer SET disabled = TRUE WHERE offer_id = ?", id.unsafeArray()));
+    }
+
+    public Optional<Row> find(Bytes32 id) throws SQLException {
+        return Sql.query(dataSource, SELECT + "offer_id = ?", OwnOffers::read, id.unsafeArray()).stream().findFirst();
+    }
+
+    /** @param after the number of the last row of the page before; 0 for the first page */
+    public List<Row> page(long after, int limit) throws SQLException {
+        Sql.requireLimit(limit, MAX_LIMIT);
+        return Sql.query(dataSource, SELECT + "number > ? ORDER BY number FETCH FIRST ? ROWS ONLY", OwnOffers::read,
+                after, limit);
+    }
+
+    private static Row read(ResultSet row) throws SQLException {
+        return new Row(Bytes32.wrap(row.getBytes(1)), row.getLong(2), row.getString(3), row.getBoolean(4),
+                row.getLong(5));
+    }
+}

@@ -1,0 +1,45 @@
+package lnhub.protocol.transactions;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.crypto.Secp256k1;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+
+/** Taproot outputs without scripts (BIP 86), and their spends by key (BIP 341). */
+public final class Taproot {
+    private static final int SCRIPT_SIZE = 34;
+    private static final byte OP_1 = 0x51;
+    private static final byte ODD = 3;
+    private static final Bytes32 TAP_TWEAK = Hashes.sha256("TapTweak".getBytes(StandardCharsets.US_ASCII));
+    /** The order of the curve less one. */
+    private static final Bytes32 MINUS_ONE =
+            Bytes32.fromHex("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364140");
+
+    private Taproot() {
+    }
+
+    public static boolean isScript(Bytes script) {
+        return script.length() == SCRIPT_SIZE && script.at(0) == OP_1 && script.at(1) == Bytes32.SIZE;
+    }
+
+    /** The key that signs for the output of this internal key. */
+    public static PrivateKey outputKey(PrivateKey internal) {
+        PublicKey point = internal.publicKey();
+        PrivateKey even = point.unsafeArray()[0] == ODD ? Secp256k1.multiply(internal, MINUS_ONE) : internal;
+        return Secp256k1.add(even, Hashes.tagged(TAP_TWEAK, x(point)));
+    }
+
+    public static Bytes script(PrivateKey outputKey) {
+        return Bytes.wrap(ByteBuffer.allocate(SCRIPT_SIZE).put(OP_1).put((byte) Bytes32.SIZE)
+                .put(x(outputKey.publicKey())).array());
+    }
+
+    private static byte[] x(PublicKey point) {
+        return Arrays.copyOfRange(point.unsafeArray(), 1, PublicKey.SIZE);
+    }
+}
