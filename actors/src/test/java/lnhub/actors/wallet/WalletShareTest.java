@@ -218,7 +218,7 @@ class WalletShareTest {
     @Test
     void norCoinsOfAKindThatNoClaimSpends() {
         answers.put("utxos", List.of(free(0, 20_000, P2WPKH),
-                free(1, 5_000_000, Bytes.fromHex("5120" + "44".repeat(32)))));
+                free(1, 5_000_000, Bytes.fromHex("0020" + "44".repeat(32)))));
         following(new Wallet.Balance(5_020_000, 0, 0, 300_000));
         assertThat(view.claimSat(0)).isEqualTo(20_000);
     }
