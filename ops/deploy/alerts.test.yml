@@ -67,3 +67,22 @@ tests:
         eval_time: 590m
         exp_samples:
           - {labels: '{alertname="HubNoRoom"}', value: 1}
+
+  - name: a watchtower is away until states are dropped
+    interval: 1m
+    input_series:
+      - {series: 'hub_watchtower_backlog_age_seconds{job="hub", instance="a"}', values: '0+60x30'}
+      - {series: 'hub_watchtower_dropped_total{job="hub", instance="a"}', values: '7x20 8+1x10'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="HubWatchtowerBacklog"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples:
+          - {labels: '{alertname="HubWatchtowerBacklog"}', value: 1}
+          - {labels: '{alertname="HubWatchtowerDropped"}', value: 1}

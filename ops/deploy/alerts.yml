@@ -118,6 +118,21 @@ groups:
             Look on the dashboard which channels have nothing left on your side. Move money there, with a payment to
             yourself, or ask for more there and for less where you have much.
 
+      - alert: HubWatchtowerBacklog
+        expr: max by (job) (hub_watchtower_backlog_age_seconds) > 600
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Revoked states have waited for a watchtower for more than ten minutes.
+          action: The log says why a tower fails. Repair it, or add another with "hub wtclient add".
+
+      - alert: HubWatchtowerDropped
+        expr: max by (job) (increase(hub_watchtower_dropped_total[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Revoked states were dropped from a full backlog, and no watchtower has them.
+          action: Add a faster tower, or raise hub.watchtowers.max-backlog.
+
       - alert: HubMemberUnreachable
         expr: max by (job) (hub_members{state="unreachable"}) > 0
         for: 2m

@@ -29,6 +29,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.TowerApi;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.ChainView;
@@ -194,8 +195,9 @@ public final class HubNode implements RunningNode {
         }
         JournalTrial pool = own(new JournalTrial(system));
         leaveWhenUnfit(membership, () -> Duration.between(view.reliableAt(chain), Instant.now()), pool, epoch);
+        TowerApi towers = assembly.startWatchtowers(config.peers().watchtowers(), process.id());
         membership.join(system);
-        listen(config, seed, tables);
+        listen(config, seed, tables, towers);
         assembly.actors().keepPermanentPeers(config.peers().permanent());
         config.peers().seeds().ifPresent(assembly.actors()::bootstrapFrom);
         settle(chain, view, pool, random);
@@ -299,7 +301,7 @@ public final class HubNode implements RunningNode {
     }
 
     /** For peers first: payments wait for them, and nobody's for the API. */
-    private void listen(NodeConfig config, NodeSeed seed, HikariDataSource tables) throws Exception {
+    private void listen(NodeConfig config, NodeSeed seed, HikariDataSource tables, TowerApi towers) throws Exception {
         lightning = assembly.transport().listen(config.listen().getAddress().getHostAddress(),
                 config.listen().getPort());
         if (config.cluster().enabled()) {
@@ -307,8 +309,9 @@ public final class HubNode implements RunningNode {
         }
         ServerAccess access = access(config, seed, tables);
         Path backups = DataFiles.networks(dataFolder).resolve(config.network());
-        NodeApi node = assembly.api(config.network(), lightning, new KeptBackup(backups), this::stopAsTold);
+        NodeApi node = assembly.api(config.network(), lightning, new KeptBackup(backups), this::stopAsTold, towers);
         own(BackupFile.keep(backups, node.channelBackups()));
+        assembly.actors().exchangeBackups(node, config.journal().olderDatabase() == NodeConfig.OlderDatabase.RECOVER);
         List<String> wrongSettings = Stream.concat(config.misread().stream(), config.warnings().stream()).toList();
         api = own(ApiServer.start(config.api().rpc(), config.api().rest(), node, access,
                 new ProcessControl(wrongSettings, databaseChecks, new LogLevels(), versions)));

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.TowerApi;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.Wallet;
@@ -21,7 +22,9 @@ import lnhub.actors.node.NodeSettings;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
 import lnhub.actors.services.NodeFacts;
+import lnhub.actors.tower.TowerSettings;
 import lnhub.actors.wallet.FeeReserveRule;
+import lnhub.node.transport.LightningTransport;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.signer.NodeKeys;
 import lnhub.protocol.signer.NodeSigner;
@@ -36,12 +39,12 @@ final class NodeAssembly {
     private final NodeSettings settings;
     private final ChainView view;
     private final Wallet wallet;
-    private final Transport transport;
+    private final LightningTransport transport;
     private final NodeActors actors;
 
     NodeAssembly(ActorSystem<?> system, NodeSettings settings, NodeKeys keys, NodeSigner nodeSigner,
             SecureRandom random, Chain chain, ChainView view, Wallet wallet, HikariDataSource tables,
-            Function<Transport.Acceptor, Transport> transports, Predicate<ChannelRef> lost,
+            Function<Transport.Acceptor, LightningTransport> transports, Predicate<ChannelRef> lost,
             Consumer<Throwable> blind, BooleanSupplier mayBeReplaced, FeeReserveRule feeReserve) throws SQLException {
         this.system = system;
         this.settings = settings;
@@ -78,13 +81,17 @@ final class NodeAssembly {
         return actors;
     }
 
+    TowerApi startWatchtowers(TowerSettings towers, String process) throws SQLException {
+        return actors.startWatchtowers(towers, transport::dialAs, process);
+    }
+
     NodeApi api(String network, InetSocketAddress lightning, Supplier<Bytes> keptBackup,
-            Supplier<CompletionStage<Void>> stop) {
+            Supplier<CompletionStage<Void>> stop, TowerApi towers) {
         PublicKey nodeId = actors.nodeId();
         List<String> hosts = settings.addresses().isEmpty() ? List.of(NodeFile.text(lightning)) : settings.addresses();
         NodeApi api = actors.api(new NodeFacts(nodeId, VERSION, settings.network(), network, settings.chainHash(),
                 hosts.stream().map(host -> nodeId + "@" + host).toList(), actors::features, settings.channels(),
-                settings.clock()), keptBackup, stop);
+                settings.clock()), keptBackup, stop, towers);
         actors.startFeeEngine(api);
         return api;
     }

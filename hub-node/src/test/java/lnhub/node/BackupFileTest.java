@@ -41,6 +41,11 @@ class BackupFileTest {
 
     /** Channels are letters here, and a backup those behind a sign. */
     private record Letters(String now) implements ChannelBackupApi {
+        @Override
+        public CompletionStage<Void> keep(Bytes backup) {
+            throw new UnsupportedOperationException("the file keeps what it is told");
+        }
+
         private static Backup of(String letters) {
             return new Backup(letters.chars().mapToObj(letter -> new OutPoint(Bytes32.ZEROES, letter)).toList(),
                     Bytes.wrap(("=" + letters).getBytes(StandardCharsets.US_ASCII)));

@@ -34,6 +34,7 @@ import lnhub.ops.routerrpc.RouterGrpc;
 import lnhub.ops.signrpc.SignerGrpc;
 import lnhub.ops.verrpc.VersionerGrpc;
 import lnhub.ops.walletrpc.WalletKitGrpc;
+import lnhub.ops.wtclientrpc.WatchtowerClientGrpc;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,7 +62,8 @@ class EveryCallIT {
                 ChainNotifierGrpc.getServiceDescriptor(), PeersGrpc.getServiceDescriptor(),
                 StateGrpc.getServiceDescriptor(), VersionerGrpc.getServiceDescriptor(), HubGrpc.getServiceDescriptor(),
                 OffersGrpc.getServiceDescriptor(), SplicesGrpc.getServiceDescriptor(), BooksGrpc.getServiceDescriptor(),
-                ChainKitGrpc.getServiceDescriptor(), SignerGrpc.getServiceDescriptor(), PageGrpc.getServiceDescriptor())
+                ChainKitGrpc.getServiceDescriptor(), SignerGrpc.getServiceDescriptor(), PageGrpc.getServiceDescriptor(),
+                WatchtowerClientGrpc.getServiceDescriptor())
                 .map(ServiceDescriptor::getMethods).flatMap(methods -> methods.stream())
                 .filter(call -> call.getType().clientSendsOneMessage()
                         && !call.equals(LightningGrpc.getStopDaemonMethod()));

@@ -108,15 +108,21 @@ final class ImportNetwork implements AutoCloseable {
 
     /** For one that must pass gossip on: with option_scid_alias, lnd may ignore its peer's updates of a channel. */
     LndProcess lndWithoutAliases(String name) throws IOException, SQLException {
-        return lnd(name, "bolt", false);
+        return lnd(name, "bolt", false, "");
     }
 
     /** @param backend bolt, sqlite or postgres; with "-native" behind it, graph and invoices are in native SQL */
     LndProcess lnd(String name, String backend) throws IOException, SQLException {
-        return lnd(name, backend, true);
+        return lnd(name, backend, true, "");
     }
 
-    private LndProcess lnd(String name, String backend, boolean scidAlias) throws IOException, SQLException {
+    /** An lnd that is a watchtower on this port. */
+    LndProcess tower(String name, int port) throws IOException, SQLException {
+        return lnd(name, "bolt", true, "[watchtower]\nwatchtower.active=true\nwatchtower.listen=127.0.0.1:" + port);
+    }
+
+    private LndProcess lnd(String name, String backend, boolean scidAlias, String more)
+            throws IOException, SQLException {
         String kind = backend.replace("-native", "");
         String dsn = !kind.equals("postgres") ? "" : "[postgres]\ndb.postgres.dsn=postgres://postgres:postgres@"
                 + newDatabase(name, "postgres") + "?sslmode=disable";
@@ -139,7 +145,7 @@ final class ImportNetwork implements AutoCloseable {
 
                 %s
                 """.formatted(bitcoind.rpcUrl().getAuthority(), bitcoind.cookieFile(), zmqBlocks, bitcoind.zmq(),
-                NodeFile.text(fees.getAddress()), scidAlias, kind, backend.endsWith("-native"), dsn)));
+                NodeFile.text(fees.getAddress()), scidAlias, kind, backend.endsWith("-native"), dsn) + more));
     }
 
     ClnProcess cln(String name) throws IOException {

@@ -64,4 +64,9 @@ public record FakeBackups(FakeNode node) implements ChannelBackupApi {
     public CompletionStage<Backup> with(Backup all, Bytes earlier) {
         return CompletableFuture.completedFuture(all);
     }
+
+    @Override
+    public CompletionStage<Void> keep(Bytes backup) {
+        throw new UnsupportedOperationException("no call of the API keeps a backup");
+    }
 }

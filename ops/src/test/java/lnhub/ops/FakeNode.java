@@ -31,6 +31,7 @@ import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.RoutingApi;
 import lnhub.actors.api.SharedKeyApi;
 import lnhub.actors.api.SpliceApi;
+import lnhub.actors.api.TowerApi;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.api.WalletApi;
 import lnhub.protocol.channel.CurrentCommitments;
@@ -146,6 +147,11 @@ public final class FakeNode implements NodeApi {
     @Override
     public BlockApi blocks() {
         throw new UnsupportedOperationException("blocks are tested with a real node");
+    }
+
+    @Override
+    public TowerApi towers() {
+        return new FakeTowers();
     }
 
     @Override

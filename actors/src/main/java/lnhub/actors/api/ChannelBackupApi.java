@@ -53,6 +53,13 @@ public interface ChannelBackupApi {
     default void written(Backup onDisk) {
     }
 
+    /**
+     * Adds channels to all backups from now on, unless they are known to have ended. Nothing is restored.
+     *
+     * @return completes once this process's {@code channel.backup} has them, and fails if that takes too long
+     */
+    CompletionStage<Void> keep(Bytes backup);
+
     record Backup(List<OutPoint> channels, Bytes bytes) {
     }
 

@@ -46,5 +46,7 @@ public interface NodeParts {
 
     SharedKeyApi sharedKeys();
 
+    TowerApi towers();
+
     FiguresApi figures();
 }

@@ -1,7 +1,11 @@
 package lnhub.actors.backup;
 
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.AwaitingSignature;
 import lnhub.protocol.channel.Command;
@@ -45,6 +49,17 @@ public record SavedChannel(ChannelParams params, FundingOutput funding, Optional
     public SavedChannel after(Optional<SavedChannel> earlier) {
         return !addresses.isEmpty() || earlier.isEmpty() ? this
                 : new SavedChannel(params, funding, place, openedAtHeight, earlier.get().addresses, candidates);
+    }
+
+    /** Of two copies of one channel, the one that knows of a later splice; this one if neither does. */
+    public SavedChannel orLater(SavedChannel other) {
+        return Comparator.comparingLong((SavedChannel copy) -> copy.place.map(ShortChannelId::value).orElse(0L))
+                .thenComparingInt(copy -> copy.candidates.size()).compare(other, this) > 0 ? other : this;
+    }
+
+    public static List<SavedChannel> latestOfEach(Stream<SavedChannel> copies) {
+        return List.copyOf(copies.collect(Collectors.toMap(SavedChannel::ref, copy -> copy, SavedChannel::orLater,
+                LinkedHashMap::new)).values());
     }
 
     public ChannelRef ref() {

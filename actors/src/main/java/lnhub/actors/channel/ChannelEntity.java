@@ -72,6 +72,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     private final Unheard unheard;
     private final OpeningDeadline opening;
     private final ReplayWeight weight = new ReplayWeight();
+    private final Revocations revocations;
 
     public static String persistenceId(ChannelRef ref) {
         return PersistenceId.of(Entities.CHANNEL.name(), ref.toHex()).id();
@@ -109,6 +110,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         this.attempts = new EndedAttempts(services.settings().clock());
         this.opening = new OpeningDeadline(timers, services.settings().openWithin());
         this.effects = new ChannelEffects(ref, services, entities, context, timers, peer);
+        this.revocations = new Revocations(services.tables().towers());
         this.pulse = new Pulse(timers, services.settings().tick(), effects::sleeps);
     }
 
@@ -119,7 +121,10 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     @Override
     public EventHandler<ChannelState, Event.Recorded> eventHandler() {
-        return weight::apply;
+        return (state, record) -> {
+            revocations.applying(state, record);
+            return weight.apply(state, record);
+        };
     }
 
     @Override
@@ -421,6 +426,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     /** Nothing was sent since the process died: say who we are, and repeat what is owed. */
     private void recovered(ChannelState state) {
+        revocations.recovered();
         linked(Link.DOWN, state);
         services.node().localEntities().arrived(ref, context.getSelf(), !(state instanceof Unfunded));
         effects.asksAnew(incarnation);

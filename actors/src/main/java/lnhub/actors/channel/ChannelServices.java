@@ -14,6 +14,7 @@ import lnhub.actors.chain.Publisher;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.gossip.GossipCommand;
+import lnhub.actors.tower.RevokedStates;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.channel.Relay;
@@ -88,6 +89,6 @@ public record ChannelServices(Identity identity, Settings settings, ChainAccess 
      *     peer
      */
     public record Tables(ActorRef<ForwardLog.Store> forwards, ActorRef<RevokedLog.Message> revoked,
-            Predicate<ChannelRef> lost, SavedSplices savedSplices) {
+            Predicate<ChannelRef> lost, SavedSplices savedSplices, RevokedStates towers) {
     }
 }

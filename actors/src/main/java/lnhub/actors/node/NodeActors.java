@@ -31,6 +31,7 @@ import lnhub.actors.acceptor.Acceptors;
 import lnhub.actors.acceptor.Verdict;
 import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.TowerApi;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.backup.SavedSplices;
 import lnhub.actors.books.BookCalls;
@@ -122,6 +123,12 @@ import lnhub.actors.peer.discovery.PermanentPeers;
 import lnhub.actors.rpc.HubApi;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
+import lnhub.actors.storage.PeerBackupSeal;
+import lnhub.actors.storage.PeerStorageService;
+import lnhub.actors.tower.TowerCalls;
+import lnhub.actors.tower.TowerDialler;
+import lnhub.actors.tower.TowerSettings;
+import lnhub.actors.tower.Watchtowers;
 import lnhub.actors.wakeup.Awakening;
 import lnhub.actors.wakeup.MissingChannels;
 import lnhub.actors.wakeup.WakeUpCalls;
@@ -204,6 +211,8 @@ public final class NodeActors {
     private final PathEntrances entrances;
     private final Offers offers;
     private final ZeroFeeOpenings zeroFee;
+    private final Watchtowers watchtowers;
+    private final PeerStorageService peerStorage;
     private final AtomicLong connections = new AtomicLong();
     private final Connections peerConnections = new Connections(peer -> !directory().with(peer).isEmpty());
 
@@ -281,6 +290,13 @@ public final class NodeActors {
         WalletShare share = new WalletShare(directory, settings.channels().claimReserveSat(),
                 settings.network() == InvoiceNetwork.REGTEST).among(open.size());
         this.zeroFee = zeroFeeOpenings(share, open.size());
+        this.watchtowers = new Watchtowers(new Watchtowers.Node(outside.database(), settings.chainHash(),
+                seed.secret("sessions with watchtowers"), this::signer, () -> outside.wallet().closingScript(), secrets,
+                settings.clock(), settings.tick(), () -> OldestMember.isSelf(system)));
+        this.peerStorage = NodePeerStorage.start(system, outside, tables,
+                new NodePeerStorage.Network(nodeId, graph::graph, this::announced, peerConnections), directory, seal,
+                new PeerBackupSeal(codec, seed.secret("backups with peers on " + settings.chainHash())),
+                settings.clock());
         startPeers();
         this.wakeUpCalls = new WakeUpCalls(system, outside.database(), outside.chain(), outside.view(), tables,
                 localEntities.waking(), localEntities.fallenAsleep(), directory, open);
@@ -427,7 +443,7 @@ public final class NodeActors {
                         localEntities, gossip, feeds.held()::tell),
                 new ChannelServices.Tables(ChannelLogs.forwards(system, outside.database(), this::tell),
                         ChannelLogs.revoked(system, outside.database(), localEntities::tell), outside.lost(),
-                        savedSplices));
+                        savedSplices, watchtowers));
     }
 
     private void startChannels(ChannelServices services) {
@@ -452,8 +468,10 @@ public final class NodeActors {
     }
 
     private Transport.Inbound greet(PeerConnection connection) {
-        ConnectionServices services = new ConnectionServices(features(), settings.chainHash(), gossip,
-                settings.heartbeat(), peerConnections, localEntities.waking()::connected, Optional.of(onionMessages));
+        Features offered = features();
+        ConnectionServices services = new ConnectionServices(offered, settings.chainHash(), gossip,
+                settings.heartbeat(), peerConnections, localEntities.waking()::connected, Optional.of(onionMessages),
+                offered.supports(Features.PROVIDE_STORAGE) ? Optional.of(peerStorage) : Optional.empty());
         // Whoever remembers an actor that has ended keeps what it was made with: that must not be the connection.
         AtomicReference<PeerConnection> once = new AtomicReference<>(connection);
         ActorRef<ConnectionCommand> actor = system.systemActorOf(
@@ -466,8 +484,31 @@ public final class NodeActors {
         return nodeId;
     }
 
+    /**
+     * Before the process joins its cluster, so that no channel has woken up yet. Blocks.
+     *
+     * @param process its id in the table of processes
+     */
+    public TowerApi startWatchtowers(TowerSettings towers, TowerDialler dialler, String process) throws SQLException {
+        Feed<PublicKey> changes = Feed.shared(system, "watchtowers", PublicKey.class,
+                new KryoCodec(AkkaKryoSerializer.registry(system)));
+        changes.listen(tower -> tables.ask(() -> {
+            watchtowers.changed(tower);
+            return null;
+        }));
+        system.getWhenTerminated().whenComplete((_, _) -> watchtowers.stop());
+        return watchtowers.start(towers, dialler, process,
+                new TowerCalls.Access(tables.blocking(), outside.transport()::route, changes::tell));
+    }
+
+    /** @param recover whether channels that peers return are restored, instead of giving peers new backups */
+    public void exchangeBackups(NodeApi api, boolean recover) {
+        peerStorage.start(api.channelBackups(), recover);
+    }
+
     /** For the rest see {@link ApiServices}. */
-    public NodeApi api(NodeFacts facts, Supplier<Bytes> keptBackup, Supplier<CompletionStage<Void>> stop) {
+    public NodeApi api(NodeFacts facts, Supplier<Bytes> keptBackup, Supplier<CompletionStage<Void>> stop,
+            TowerApi towers) {
         ApiServices services = new ApiServices(system, facts, tables,
                 new ApiServices.Channels(directory, members, closingListeners, entities::channel, entities::peer,
                         this::signer, awakening::isOver, acceptors, savedSplices),
@@ -479,7 +520,7 @@ public final class NodeActors {
                 ledger, experience, feeds.forApi(settings.interceptorRequired(), ledger.paid()::number), seal,
                 keptBackup, nodeSigner, stop, new FeeCalls(fees), offers);
         return new HubApi(services, startBooks(services), (point, index) -> index.isEmpty() ? nodeSigner.ecdh(point)
-                : keys.applicationKey(index.getAsInt()).ecdh(point));
+                : keys.applicationKey(index.getAsInt()).ecdh(point), towers);
     }
 
     private BooksApi startBooks(ApiServices services) {

@@ -14,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
@@ -33,6 +35,8 @@ import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.OnionMessage;
 import lnhub.protocol.wire.OpenChannel;
+import lnhub.protocol.wire.PeerStorage;
+import lnhub.protocol.wire.PeerStorageRetrieval;
 import lnhub.protocol.wire.Ping;
 import lnhub.protocol.wire.Pong;
 import lnhub.protocol.wire.SpliceMessage;
@@ -167,6 +171,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         close(why);
         services.connections().closed(peer, flow, entities);
         services.onionMessages().ifPresent(relay -> relay.closed(peer));
+        services.storage().ifPresent(storage -> storage.closed(peer));
         if (initialised) {
             early.stream().flatMap(undelivered -> afterClose(undelivered.message()).stream())
                     .takeWhile(_ -> flow.admitsAfterClose(services.connections().lastWords()))
@@ -228,6 +233,8 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             }
             case ChannelMessage channel -> forChannels(channel, kilobytes);
             case OnionMessage relayed -> { }
+            case PeerStorage blob -> services.storage().ifPresent(storage -> storage.received(peer, blob));
+            case PeerStorageRetrieval ours -> services.storage().ifPresent(storage -> storage.received(peer, ours));
             case UnknownMessage unknown -> services.connections().heard(peer, unknown);
         }
     }
@@ -258,7 +265,10 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         connected = new PeerCommand.Connected(getContext().getSelf(), InitMessages.kept(init.features()),
                 InitMessages.channelFeatures(init.features(), services.features()),
                 PeerCommand.Address.of(peer.remote()), peer.incoming());
-        introduced = services.turn(peer, () -> getContext().getSelf().tell(new ConnectionCommand.Introduce()));
+        ActorRef<ConnectionCommand> self = getContext().getSelf();
+        CompletionStage<Void> returned = services.storage().map(storage -> storage.connected(peer, init.features()))
+                .orElse(CompletableFuture.completedStage(null));
+        introduced = services.turn(peer, () -> returned.thenRun(() -> self.tell(new ConnectionCommand.Introduce())));
         boolean queries = services.shareQueries(init);
         services.gossip().tell(new GossipCommand.PeerConnected(getContext().getSelf(), peer.nodeId(), queries));
     }

@@ -18,7 +18,7 @@ public final class InitMessages {
             Features.CHANNEL_TYPE, Features.PAYMENT_METADATA, Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA,
             Features.ONION_MESSAGES, Features.SCID_ALIAS, Features.ZEROCONF, Features.ZERO_FEE_COMMITMENTS,
             Features.SIMPLE_CLOSE,
-            Features.QUIESCE, Features.SPLICE);
+            Features.QUIESCE, Features.SPLICE, Features.PROVIDE_STORAGE);
 
     /** What this node always offers: compulsory where a peer without it could not have a channel with us. */
     public static final Features OURS = Features.of(Features.DATA_LOSS_PROTECT, Features.UPFRONT_SHUTDOWN_SCRIPT + 1,
@@ -29,8 +29,8 @@ public final class InitMessages {
             Features.SCID_ALIAS + 1, Features.ZEROCONF + 1);
 
     /** Features whose messages or stored forms a process of the release before could not read. */
-    private static final Features SINCE_VERSION_2 =
-            Features.of(Features.SIMPLE_CLOSE + 1, Features.QUIESCE + 1, Features.SPLICE + 1);
+    private static final Features SINCE_VERSION_2 = Features.of(Features.SIMPLE_CLOSE + 1, Features.QUIESCE + 1,
+            Features.SPLICE + 1, Features.PROVIDE_STORAGE + 1);
 
     /** Four times as far as any feature of a real node lies. */
     private static final int KEPT_BYTES = 1_024;

@@ -35,6 +35,11 @@ public interface Transport extends AutoCloseable {
         default boolean isStranger() {
             return false;
         }
+
+        /** Whether the other end speaks another protocol over BOLT 8, whose messages arrive as unknown ones. */
+        default boolean takesAllTypes() {
+            return false;
+        }
     }
 
     /** How a host is reached. A dial through a proxy takes seconds even when it succeeds. */

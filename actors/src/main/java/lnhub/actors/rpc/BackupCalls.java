@@ -20,6 +20,7 @@ import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.NodeApi.Subscription;
 import lnhub.actors.api.NodeApi.Updates;
 import lnhub.actors.backup.ChannelSeal;
+import lnhub.actors.backup.ReturnedChannels;
 import lnhub.actors.backup.SavedChannel;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.messages.ChannelCommand;
@@ -45,6 +46,7 @@ final class BackupCalls implements ChannelBackupApi {
     private final ApiServices services;
     private final ChannelSeal seal;
     private final BackupFeed feed;
+    private final ReturnedChannels returned = new ReturnedChannels();
 
     BackupCalls(ApiServices services) {
         this.services = services;
@@ -153,7 +155,16 @@ final class BackupCalls implements ChannelBackupApi {
 
     @Override
     public void written(Backup onDisk) {
-        services.channels().savedSplices().written(open(onDisk.bytes()));
+        List<SavedChannel> channels = open(onDisk.bytes());
+        services.channels().savedSplices().written(channels);
+        returned.written(channels);
+    }
+
+    @Override
+    public CompletionStage<Void> keep(Bytes backup) {
+        CompletionStage<Void> onDisk = returned.add(open(backup));
+        feed.changed();
+        return onDisk;
     }
 
     @Override
@@ -166,6 +177,7 @@ final class BackupCalls implements ChannelBackupApi {
     private List<SavedChannel> with(List<SavedChannel> known, Bytes earlier) throws SQLException {
         Map<ChannelRef, SavedChannel> others = new LinkedHashMap<>();
         seal.readable(earlier).forEach(channel -> others.put(channel.ref(), channel));
+        returned.all().forEach(channel -> others.merge(channel.ref(), channel, SavedChannel::orLater));
         List<SavedChannel> channels = new ArrayList<>();
         known.forEach(channel -> channels.add(channel.after(Optional.ofNullable(others.remove(channel.ref())))));
         for (SavedChannel other : others.values()) {

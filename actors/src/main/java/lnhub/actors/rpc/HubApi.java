@@ -33,6 +33,7 @@ import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.RoutingApi;
 import lnhub.actors.api.SharedKeyApi;
 import lnhub.actors.api.SpliceApi;
+import lnhub.actors.api.TowerApi;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.api.WalletApi;
 import lnhub.actors.cluster.SentMessages;
@@ -76,14 +77,16 @@ public final class HubApi implements NodeApi {
     private final SpliceApi splices;
     private final BooksApi books;
     private final SharedKeyApi sharedKeys;
+    private final TowerApi towers;
     private final BlockApi blocks;
     private final FiguresApi figures;
     private final AtomicLong streams = new AtomicLong();
 
-    public HubApi(ApiServices services, BooksApi books, SharedKeyApi sharedKeys) {
+    public HubApi(ApiServices services, BooksApi books, SharedKeyApi sharedKeys, TowerApi towers) {
         this.services = services;
         this.books = books;
         this.sharedKeys = sharedKeys;
+        this.towers = towers;
         this.blocks = new BlockQueries(services);
         this.node = new NodeQueries(services);
         this.members = new MemberQueries(services);
@@ -200,6 +203,11 @@ public final class HubApi implements NodeApi {
     @Override
     public PsbtApi psbts() {
         return psbts;
+    }
+
+    @Override
+    public TowerApi towers() {
+        return towers;
     }
 
     @Override

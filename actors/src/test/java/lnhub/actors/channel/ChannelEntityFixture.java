@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import lnhub.actors.backup.SavedSplices;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
@@ -39,11 +40,13 @@ import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.rpc.FakeWallet;
 import lnhub.actors.rpc.TestStates;
+import lnhub.actors.tower.RevokedStates;
 import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Relay;
+import lnhub.protocol.channel.Relay.Choice;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.Origin;
@@ -52,6 +55,7 @@ import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.signer.LocalNodeSigner;
+import lnhub.protocol.tower.RevokedState;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -94,6 +98,19 @@ public abstract class ChannelEntityFixture {
     final OnionKey onionKey = new OnionKey(new LocalNodeSigner(SEED.nodeKey()));
     /** Whose HTLCs the relay was last asked for. */
     volatile Optional<ChannelRef> relayedFrom = Optional.empty();
+    /** For each state that is handed to the watchtower client, whether it was replayed. */
+    final List<Boolean> handedToTowers = new CopyOnWriteArrayList<>();
+    private final RevokedStates towers = new RevokedStates() {
+        @Override
+        public boolean areWanted() {
+            return true;
+        }
+
+        @Override
+        public void add(RevokedState state, boolean replayed) {
+            handedToTowers.add(replayed);
+        }
+    };
     private final Relay relay = new Relay() {
         @Override
         public Relay from(ChannelRef incoming) {
@@ -249,6 +266,7 @@ public abstract class ChannelEntityFixture {
                 new ChannelServices.Surroundings(relay, nobody, directory, localEntities,
                         gossip.ref(), forward -> { }),
                 new ChannelServices.Tables(kit.<ForwardLog.Store>createTestProbe().ref(),
-                        kit.<RevokedLog.Message>createTestProbe().ref(), ref -> false, new SavedSplices()));
+                        kit.<RevokedLog.Message>createTestProbe().ref(), ref -> false, new SavedSplices(),
+                        towers));
     }
 }

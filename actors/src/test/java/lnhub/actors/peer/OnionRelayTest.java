@@ -141,7 +141,7 @@ class OnionRelayTest {
             // The entities are not asked while the connection waits for its turn.
             ActorRef<ConnectionCommand> actor = kit.spawn(ConnectionActor.create(socket, new ConnectionServices(
                     InitMessages.OURS, Bytes32.ZEROES, gossip.ref(), Duration.ofHours(1), connections,
-                    (_, _) -> () -> { }, Optional.of(relay)), null));
+                    (_, _) -> () -> { }, Optional.of(relay), Optional.empty()), null));
             Intake intake = new Intake(socket, connections, actor);
             intake.message(new Init(OFFERED, List.of(), TlvStream.EMPTY));
             gossip.expectMessageClass(GossipCommand.PeerConnected.class, Duration.ofMinutes(1));

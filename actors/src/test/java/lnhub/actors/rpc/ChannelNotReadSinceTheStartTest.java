@@ -75,7 +75,7 @@ class ChannelNotReadSinceTheStartTest {
     private static void staysRefused(ActorTestKit kit, NodeActors node) {
         NodeApi api = node.api(new NodeFacts(TestStates.NODE, "0.1", InvoiceNetwork.REGTEST, "regtest",
                 SETTINGS.chainHash(), List.of(), Features::of,
-                ChannelPolicy.DEFAULT, Clock.systemUTC()), () -> Bytes.EMPTY, CompletableFuture::new);
+                ChannelPolicy.DEFAULT, Clock.systemUTC()), () -> Bytes.EMPTY, CompletableFuture::new, null);
         kit.createTestProbe().awaitAssert(MINUTE, () -> assertThat(answer(api)).contains("still waking up"));
         long began = System.nanoTime();
         while (System.nanoTime() - began < HEAD_START.toNanos()) {

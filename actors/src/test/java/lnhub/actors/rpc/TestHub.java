@@ -160,7 +160,7 @@ public final class TestHub implements AutoCloseable {
                 new ChannelSeal(new KryoCodec(NodeRegistry.create()), TestStates.bytes32(6)), () -> keptBackup,
                 TestStates.NODE_SIGNER,
                 () -> CompletableFuture.completedFuture(null), null, null);
-        api = new HubApi(services, null, null);
+        api = new HubApi(services, null, null, null);
     }
 
     ActorRef<DirectoryLog.Message> startLog() {

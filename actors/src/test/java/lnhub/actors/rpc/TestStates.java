@@ -140,6 +140,10 @@ public final class TestStates {
         return awaitingSignature(n).apply(normalEvents(n).get(1));
     }
 
+    public static ChannelState normal(int n, PublicKey peer) {
+        return ChannelState.NEW.apply(new Event.Recorded(normalEvents(n, params(n, peer, true, true))));
+    }
+
     public static ChannelState normal(int n) {
         return ChannelState.NEW.apply(new Event.Recorded(normalEvents(n)));
     }

@@ -13,19 +13,22 @@ import java.util.stream.Stream;
 import lnhub.actors.api.NodePortrait;
 import lnhub.actors.peer.Transport.Route;
 import lnhub.actors.peer.discovery.PeerAddress;
+import lnhub.actors.tower.TowerSettings;
 import lnhub.node.transport.DnsSeeds;
 import lnhub.node.transport.TorProxy;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.wire.OnionNames;
 
 /**
- * How peers are found and reached: the sections hub.peers and hub.tor. No name is looked up while they are read.
+ * How peers are found and reached: the sections hub.peers, hub.tor and hub.watchtowers. No name is looked up
+ * while they are read.
  *
  * @param seeds empty when none are asked
  * @param zeroConf those whose channels are used before their funding confirms
  */
 public record PeerConfig(TorProxy tor, List<PeerAddress> permanent, Optional<DnsSeeds> seeds,
-        Set<PublicKey> zeroConf) {
+        Set<PublicKey> zeroConf, TowerSettings watchtowers) {
     private static final Pattern ADDRESS =
             Pattern.compile("(?:\\[(?<ipv6>[0-9A-Fa-f:.]+)]|(?<host>[\\w.-]{1,255}))(?::(?<port>[0-9]{1,5}))?");
     private static final Pattern DOMAIN = Pattern.compile("(?=.{1,240}$)[\\w-]{1,63}(\\.[\\w-]{1,63})+\\.?");
@@ -44,9 +47,21 @@ public record PeerConfig(TorProxy tor, List<PeerAddress> permanent, Optional<Dns
     static PeerConfig read(Settings hub, String network) {
         TorProxy tor = tor(hub.section("tor"));
         Settings peers = hub.section("peers");
-        return new PeerConfig(tor, peers.texts("permanent").stream().map(text -> permanent(peers, text, tor)).toList(),
+        return new PeerConfig(tor, nodes(peers, "permanent", LIGHTNING_PORT, tor),
                 seeds(peers, network, tor),
-                peers.texts("zero-conf").stream().map(text -> nodeId(peers, text)).collect(Collectors.toSet()));
+                peers.texts("zero-conf").stream().map(text -> nodeId(peers, text)).collect(Collectors.toSet()),
+                watchtowers(hub.section("watchtowers"), tor));
+    }
+
+    private static TowerSettings watchtowers(Settings section, TorProxy tor) {
+        List<PeerAddress> towers = nodes(section, "towers", TowerSettings.DEFAULT_PORT, tor);
+        towers.stream().filter(tower -> !Secp256k1.isValid(tower.nodeId())).findFirst().ifPresent(tower -> {
+            throw section.wrong("towers", "without " + tower.nodeId() + ", which is not a point of the curve");
+        });
+        // lnd's towers refuse less than 1,000 sat/kw.
+        return new TowerSettings(towers, (int) section.integer("max-updates", 1, 65_535),
+                (int) section.integer("sweep-sat-per-vbyte", 4, 10_000) * 250,
+                (int) section.integer("max-backlog", 1, 10_000_000), TowerSettings.TIMEOUT);
     }
 
     /** People paste a node's id with its address, too. */
@@ -79,24 +94,28 @@ public record PeerConfig(TorProxy tor, List<PeerAddress> permanent, Optional<Dns
         return new TorProxy(socks, tor.flag("skip-proxy-for-clearnet-targets"));
     }
 
-    private static PeerAddress permanent(Settings peers, String text, TorProxy tor) {
+    private static List<PeerAddress> nodes(Settings section, String name, int usualPort, TorProxy tor) {
+        return section.texts(name).stream().map(text -> node(section, name, text, usualPort, tor)).toList();
+    }
+
+    private static PeerAddress node(Settings section, String name, String text, int usualPort, TorProxy tor) {
         PeerAddress peer;
         try {
-            peer = peer(text);
+            peer = peer(text.strip(), usualPort);
         } catch (IllegalArgumentException wrong) {
-            throw peers.wrong("permanent", "a list of \"pubkey@host:port\", unlike " + text);
+            throw section.wrong(name, "a list of \"pubkey@host:port\", unlike " + text);
         }
         if (tor.route(peer.host()) == Route.NONE) {
-            throw peers.wrong("permanent", "without " + peer.host() + (OnionNames.isValid(peer.host())
+            throw section.wrong(name, "without " + peer.host() + (OnionNames.isValid(peer.host())
                     ? " while hub.tor.socks is empty" : ", which is not a valid onion address of version 3"));
         }
         return peer;
     }
 
-    private static PeerAddress peer(String text) {
+    private static PeerAddress peer(String text, int usualPort) {
         String[] parts = text.split("@", 2);
         PublicKey nodeId = PublicKey.fromHex(parts[0]);
-        InetSocketAddress address = address(parts.length == 2 ? parts[1] : "", LIGHTNING_PORT);
+        InetSocketAddress address = address(parts.length == 2 ? parts[1] : "", usualPort);
         return new PeerAddress(nodeId, address.getHostString(), address.getPort());
     }
 

@@ -39,6 +39,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
+import lnhub.actors.peer.discovery.PeerAddress;
 import lnhub.node.transport.NoiseConnection.Opener;
 import lnhub.protocol.crypto.Ecdh;
 import lnhub.protocol.crypto.NoiseHandshake;
@@ -109,6 +110,11 @@ public final class LightningTransport implements Transport {
     /** Another node's, on the threads of this one, which must outlive it: one process can play thousands of nodes. */
     public LightningTransport sharing(Ecdh otherNodeKey, Acceptor otherAcceptor) {
         return new LightningTransport(otherNodeKey, otherAcceptor, settings, random, threads, false);
+    }
+
+    /** Connects with another key than the node's, as to a watchtower. The connection is nobody's but the caller's. */
+    public CompletionStage<PeerConnection> dialAs(Ecdh key, PeerAddress other, Inbound inbound) {
+        return sharing(key, _ -> inbound).through(tor).dial(other.nodeId(), other.host(), other.port());
     }
 
     /** Meanwhile it dials only on the operator's word: for each new connection a peer would end the successor's. */

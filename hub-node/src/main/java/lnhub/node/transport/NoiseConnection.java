@@ -343,7 +343,7 @@ final class NoiseConnection extends ByteToMessageDecoder implements PeerConnecti
      * LNDg speak 32768, and all channels with a peer would be cut off for it.
      */
     private void deliver(Message message) {
-        if (!(message instanceof UnknownMessage unknown)) {
+        if (!(message instanceof UnknownMessage unknown) || inbound.takesAllTypes()) {
             if (spoken != null) {
                 spoken.run();
                 spoken = null;

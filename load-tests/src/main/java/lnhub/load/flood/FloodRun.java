@@ -46,8 +46,10 @@ public final class FloodRun {
         int channels = wanted.size() * wanted.channelsEach();
         progress.accept("a hub with " + channels + " channels to " + wanted.size() + " peers");
         boolean held = false;
-        try (flood; FloodedHub flooded = FloodedHub.open(settings, folder, flood)) {
+        try (flood; FloodedHub flooded = FloodedHub.open(settings, folder, flood);
+                FloodTower tower = new FloodTower(settings.surroundings().tower(), flooded.hub().client())) {
             FloodReport report = flood(flooded);
+            tower.summary().ifPresent(progress);
             held = report.held();
             return report;
         } finally {

@@ -67,7 +67,7 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
         }
     }
 
-    record Surroundings(int leavingPerMinute, int awaySeconds, int blockSeconds, int onionFlooders) {
+    record Surroundings(int leavingPerMinute, int awaySeconds, int blockSeconds, int onionFlooders, String tower) {
     }
 
     /** The hub that is started for the flood, unless there is one that runs. */
@@ -171,7 +171,9 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
                 whole(c, "jammers", 0, MOST_PEERS));
         Surroundings surroundings = new Surroundings(whole(c, "leaving-per-minute", 0, MOST_PEERS),
                 whole(c, "away-seconds", 0, MOST_SECONDS), whole(c, "block-seconds", 0, MOST_SECONDS),
-                whole(c, "onion-flooders", 0, MOST_PEERS));
+                whole(c, "onion-flooders", 0, MOST_PEERS), c.getString("tower"));
+        refuse(!FloodTower.SETTING.matcher(surroundings.tower).matches(),
+                "tower must be none, accepting, stalled or PUBKEY@HOST:PORT, is " + surroundings.tower);
         return new FloodSettings(length, arrival, crowd, amounts, failures, surroundings, c.getLong("seed"), hub(c),
                 byName(c));
     }

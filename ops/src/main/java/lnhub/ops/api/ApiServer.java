@@ -112,7 +112,7 @@ public final class ApiServer implements AutoCloseable {
                 new InvoicesService(node, new OpenStreams()), new VersionService(node), new WalletKitService(node),
                 new PeersService(node), new SignerService(node), new HubService(node, metrics, process.upgrades()),
                 new FeeService(node), new OfferService(node), new SpliceService(node), new BooksService(node),
-                new ChainKitService(node), new PageService(node, process));
+                new ChainKitService(node), new WatchtowerClientService(node), new PageService(node, process));
     }
 
     /** It calls the services as any client does, but without a network in between. */

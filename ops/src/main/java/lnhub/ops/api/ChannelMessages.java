@@ -23,6 +23,7 @@ import lnhub.ops.lnrpc.OpenStatusUpdate;
 import lnhub.ops.lnrpc.PendingUpdate;
 import lnhub.ops.lnrpc.ReadyForPsbtFunding;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.tower.RevokedState;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ShortChannelId;
@@ -76,6 +77,7 @@ final class ChannelMessages {
                 .addAllAliasScids(channel.aliases().ours().stream().map(ShortChannelId::value).toList())
                 .setPeerScidAlias(chanId(channel.aliases().peers())).setZeroConf(channel.aliases().zeroConf())
                 .setZeroConfConfirmedScid(chanId(channel.aliases().confirmed()))
+                .setWatchtowerEligible(RevokedState.isTaken(channel.format()))
                 .addAllPendingSplices(SpliceService.pending(channel))
                 .addAllFormerChannelPoints(
                         channel.splices().former().stream().map(old -> Messages.outPoint(old.outPoint())).toList())

@@ -24,6 +24,7 @@ final class Messages {
             Map.entry(22, "anchors-zero-fee-htlc-tx"), Map.entry(24, "route-blinding"),
             Map.entry(26, "shutdown-any-segwit"), Map.entry(30, "amp"), Map.entry(34, "quiescence"),
             Map.entry(38, "onion-messages"), Map.entry(40, "zero-fee-commitments"),
+            Map.entry(42, "provide-storage"),
             Map.entry(44, "explicit-commitment-type"), Map.entry(46, "scid-alias"),
             Map.entry(48, "payment-metadata"), Map.entry(50, "zero-conf"), Map.entry(54, "keysend"),
             Map.entry(62, "splice"));

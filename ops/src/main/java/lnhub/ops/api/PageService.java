@@ -22,6 +22,7 @@ import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.NodeApi.WalletBalance;
 import lnhub.actors.api.NodeMember;
 import lnhub.actors.api.RecentForwardsApi;
+import lnhub.actors.api.TowerApi;
 import lnhub.actors.services.Refusals;
 import lnhub.ops.hubrpc.ChannelTableRequest;
 import lnhub.ops.hubrpc.ChannelTableResponse;
@@ -65,6 +66,7 @@ final class PageService extends PageGrpc.PageImplBase {
     private final Kept<List<Forward>> forwards;
     private final Kept<List<RecentForwardsApi.Failures>> failed;
     private final Kept<PageFeeEngine> feeEngine;
+    private final Kept<TowerApi.Stats> towers;
     private final Kept<OverviewResponse> overview;
 
     /** The node's totals of {@link #PROFIT_DAYS} and of all time, and its last days. */
@@ -88,6 +90,7 @@ final class PageService extends PageGrpc.PageImplBase {
         this.failed = Kept.heavy(() -> node.recentForwards().failures(), System::nanoTime);
         this.feeEngine = Kept.heavy(() -> node.fees().overview().thenApply(new PageRouting(node.network())::feeEngine),
                 System::nanoTime);
+        this.towers = Kept.heavy(() -> node.towers().stats(), System::nanoTime);
         this.overview = Kept.light(this::look, System::nanoTime);
     }
 
@@ -113,10 +116,12 @@ final class PageService extends PageGrpc.PageImplBase {
         CompletableFuture<Optional<List<Forward>>> latest = forwards.get(PATIENCE_MS);
         CompletableFuture<Optional<List<RecentForwardsApi.Failures>>> lost = failed.get(PATIENCE_MS);
         CompletableFuture<Optional<PageFeeEngine>> engine = feeEngine.get(PATIENCE_MS);
-        return CompletableFuture.allOf(self, processes, balance, open, others, profit, fees, latest, lost, engine)
+        CompletableFuture<Optional<TowerApi.Stats>> backlog = towers.get(PATIENCE_MS);
+        return CompletableFuture.allOf(self, processes, balance, open, others, profit, fees, latest, lost, engine,
+                        backlog)
                 .thenApply(done -> {
                     var facts = new Checkup.Facts(self.join(), processes.join().orElse(List.of()), open.join(),
-                            others.join().orElse(List.of()), balance.join(), failures());
+                            others.join().orElse(List.of()), balance.join(), failures(), backlog.join());
                     PageRouting routing = new PageRouting(node.network());
                     OverviewResponse.Builder message = PageMessages.overview(facts, checkup.findings(facts), seen,
                                     fees.join().orElse(Earned.NOTHING), node.network()).setAtMs(clock.millis())
@@ -145,7 +150,7 @@ final class PageService extends PageGrpc.PageImplBase {
 
     private List<String> failures() {
         return Stream.of(info, members, wallet, channels, pending, profits, earned.get(Earned.DAYS), forwards, failed,
-                feeEngine).flatMap(part -> part.failure().stream()).toList();
+                feeEngine, towers).flatMap(part -> part.failure().stream()).toList();
     }
 
     /** Without the books, as during an upgrade, it has the open channels. */

@@ -240,11 +240,15 @@ final class Requests {
 
     /** Splits "host:port" or "[IPv6]:port"; without a port it is the Lightning Network's own, 9735. */
     static String[] hostAndPort(String pasted) {
+        return hostAndPort(pasted, 9735);
+    }
+
+    static String[] hostAndPort(String pasted, int usualPort) {
         String address = PastedText.strip(pasted);
         int colon = address.lastIndexOf(':');
         boolean bareIpv6 = address.indexOf(':') != colon && !address.startsWith("[");
         if (colon < 0 || bareIpv6 || address.endsWith("]")) {
-            return new String[] {unbracketed(address), "9735"};
+            return new String[] {unbracketed(address), Integer.toString(usualPort)};
         }
         return new String[] {unbracketed(address.substring(0, colon)), address.substring(colon + 1)};
     }

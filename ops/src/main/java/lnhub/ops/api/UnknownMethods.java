@@ -27,6 +27,7 @@ import lnhub.ops.routerrpc.RouterGrpc;
 import lnhub.ops.signrpc.SignerGrpc;
 import lnhub.ops.verrpc.VersionerGrpc;
 import lnhub.ops.walletrpc.WalletKitGrpc;
+import lnhub.ops.wtclientrpc.WatchtowerClientGrpc;
 
 /** Answers calls to what does not exist in the words of grpc-go, since clients of lnd tell versions apart by them. */
 final class UnknownMethods extends HandlerRegistry {
@@ -38,17 +39,13 @@ final class UnknownMethods extends HandlerRegistry {
             PeersGrpc.getServiceDescriptor(), SignerGrpc.getServiceDescriptor(),
             HubGrpc.getServiceDescriptor(), FeesGrpc.getServiceDescriptor(), PageGrpc.getServiceDescriptor(),
             OffersGrpc.getServiceDescriptor(), SplicesGrpc.getServiceDescriptor(), BooksGrpc.getServiceDescriptor(),
-            ChainKitGrpc.getServiceDescriptor());
-
-    /** lndmon ends itself for any other answer, and cannot be told not to ask. */
-    private static final String TOWERS = "wtclientrpc.WatchtowerClient/";
+            ChainKitGrpc.getServiceDescriptor(), WatchtowerClientGrpc.getServiceDescriptor());
 
     @Override
     public ServerMethodDefinition<?, ?> lookupMethod(String fullName, String authority) {
         MethodDescriptor<byte[], byte[]> method = MethodDescriptor.newBuilder(new Unread(), new Unread())
                 .setType(MethodType.UNKNOWN).setFullMethodName(fullName).build();
-        Status status = fullName.startsWith(TOWERS) ? Status.UNKNOWN.withDescription("watchtower client not active")
-                : Status.UNIMPLEMENTED.withDescription(description(fullName));
+        Status status = Status.UNIMPLEMENTED.withDescription(description(fullName));
         return ServerMethodDefinition.create(method, (call, headers) -> refuse(call, status));
     }
 

@@ -36,6 +36,7 @@ import lnhub.ops.routerrpc.RouterGrpc;
 import lnhub.ops.signrpc.SignerGrpc;
 import lnhub.ops.verrpc.VersionerGrpc;
 import lnhub.ops.walletrpc.WalletKitGrpc;
+import lnhub.ops.wtclientrpc.WatchtowerClientGrpc;
 
 /** A connection to a node's API. It connects when it is first used. */
 public final class NodeClient implements AutoCloseable {
@@ -147,6 +148,10 @@ public final class NodeClient implements AutoCloseable {
 
     VersionerGrpc.VersionerBlockingStub versioner() {
         return VersionerGrpc.newBlockingStub(channel);
+    }
+
+    public WatchtowerClientGrpc.WatchtowerClientBlockingStub watchtowers() {
+        return WatchtowerClientGrpc.newBlockingStub(channel);
     }
 
     PeersGrpc.PeersBlockingStub peers() {

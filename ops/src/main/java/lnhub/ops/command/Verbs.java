@@ -48,7 +48,7 @@ public final class Verbs {
                 new MissionControlVerbs.ImportMc(), new MissionControlVerbs.GetMcCfg(),
                 new MissionControlVerbs.SetMcCfg(),
                 new WalletVerbs.ListUnspent(), new WalletVerbs.ListChainTxns(), new WalletVerbs.Wallet(),
-                new PeersVerbs.Peers(),
+                new PeersVerbs.Peers(), new WatchtowerVerbs.Client(),
                 new NodeVerbs.Stats(), new NodeVerbs.DebugLevel(), new NodeVerbs.Stop());
     }
 }

@@ -17,6 +17,7 @@ import lnhub.actors.api.FiguresApi.Sum;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.NodeApi.WalletBalance;
 import lnhub.actors.api.NodeMember;
+import lnhub.actors.api.TowerApi;
 import lnhub.ops.page.DatabaseCheck;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.channel.enforcement.PendingClaim.WaitsFor;
@@ -33,6 +34,7 @@ final class NodeCollector implements MultiCollector {
     private final Latest<WalletBalance> wallet;
     private final Latest<List<NodeMember>> members;
     private final Latest<List<PendingClaim>> claims;
+    private final Latest<TowerApi.Stats> towers;
 
     NodeCollector(NodeApi node, Supplier<List<DatabaseCheck>> databaseChecks) {
         this.node = node;
@@ -40,6 +42,7 @@ final class NodeCollector implements MultiCollector {
         this.wallet = new Latest<>(node::walletBalance);
         this.members = new Latest<>(node::members);
         this.claims = new Latest<>(node.figures()::claims);
+        this.towers = new Latest<>(() -> node.towers().stats());
     }
 
     @Override
@@ -58,6 +61,7 @@ final class NodeCollector implements MultiCollector {
         claims.get().ifPresent(pending -> claims(samples, pending, figures.chain().height(),
                 node.wallet().feeWithin(1).leastPerKw()));
         wallet.get().ifPresent(balance -> wallet(samples, balance));
+        towers.get().ifPresent(stats -> towers(samples, stats));
         members.get().ifPresent(all -> members(samples, all));
         return samples.all();
     }
@@ -129,6 +133,13 @@ final class NodeCollector implements MultiCollector {
         samples.gauge(Metric.WALLET, balance.lockedSat(), "locked");
         samples.gauge(Metric.FEE_RESERVE, balance.feeReserveSat());
         samples.gauge(Metric.PROMISED_FEERATE, balance.promisedSatPerVbyte());
+    }
+
+    private static void towers(Samples samples, TowerApi.Stats stats) {
+        samples.gauge(Metric.TOWER_BACKLOG, stats.pending());
+        samples.gauge(Metric.TOWER_WAIT, stats.longestWait().toSeconds());
+        samples.count(Metric.TOWER_SENT, stats.sent());
+        samples.count(Metric.TOWER_DROPPED, stats.dropped());
     }
 
     private static void members(Samples samples, List<NodeMember> members) {

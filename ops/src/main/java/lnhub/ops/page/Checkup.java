@@ -1,5 +1,6 @@
 package lnhub.ops.page;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +14,7 @@ import lnhub.actors.api.NodeApi.NodeInfo;
 import lnhub.actors.api.NodeApi.PendingChannel;
 import lnhub.actors.api.NodeApi.WalletBalance;
 import lnhub.actors.api.NodeMember;
+import lnhub.actors.api.TowerApi;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 
 /** Whether everything is well, and if not, what somebody should do about it. */
@@ -22,6 +24,8 @@ public final class Checkup {
     private static final long SLOW_WRITE_MS = 2_000;
     /** In blocks. */
     private static final int SOON = 6;
+    private static final Duration LATE_FOR_TOWER = Duration.ofMinutes(10);
+    private static final Duration DROPS_SHOWN_FOR = Duration.ofDays(1);
 
     private final LongSupplier nanoTime;
     private final List<String> misreadSettings;
@@ -34,7 +38,8 @@ public final class Checkup {
      * @param failures why it could not tell more
      */
     public record Facts(Optional<NodeInfo> info, List<NodeMember> members, Optional<List<Channel>> channels,
-            List<PendingChannel> pending, Optional<WalletBalance> wallet, List<String> failures) {
+            List<PendingChannel> pending, Optional<WalletBalance> wallet, List<String> failures,
+            Optional<TowerApi.Stats> towers) {
 
         private int height() {
             return info.map(NodeInfo::blockHeight).orElse(0);
@@ -59,6 +64,7 @@ public final class Checkup {
         facts.members().forEach(member -> process(member, findings));
         claims(facts, findings);
         facts.wallet().ifPresent(wallet -> wallet(wallet, findings));
+        facts.towers().ifPresent(stats -> towers(stats, findings));
         facts.channels().ifPresent(channels -> channels(channels, facts, findings));
         facts.failures().stream().distinct().forEach(failure -> findings.add(new Finding(false,
                 "Not everything can be shown: " + failure + ".", "The hub is asked again by itself.")));
@@ -111,6 +117,19 @@ public final class Checkup {
         if (lacking > 0) {
             findings.add(new Finding(true, "The wallet has too little for the fees of closing channels by force.",
                     "Send " + sat(lacking) + " to an address of \"hub newaddress\"."));
+        }
+    }
+
+    private static void towers(TowerApi.Stats stats, List<Finding> findings) {
+        if (stats.sinceDropped().filter(since -> since.compareTo(DROPS_SHOWN_FOR) < 0).isPresent()) {
+            findings.add(new Finding(true, "Revoked states were dropped in the last 24 hours, and no watchtower"
+                    + " has them.", "The backlog was full. Add a faster tower, or raise hub.watchtowers.max-backlog."));
+        }
+        if (stats.longestWait().compareTo(LATE_FOR_TOWER) >= 0) {
+            findings.add(new Finding(true, String.format(Locale.ROOT,
+                    "The watchtower backlog is %,d, and its oldest state has waited for %,d minutes.", stats.pending(),
+                    stats.longestWait().toMinutes()),
+                    "The log says why a tower fails. Repair it, or add another with \"hub wtclient add\"."));
         }
     }
 

@@ -36,6 +36,7 @@ class LndNumbersTest {
             lnhub.ops.signrpc.KeyLocator.getDescriptor().getFile(),
             lnhub.ops.walletrpc.EstimateFeeRequest.getDescriptor().getFile(),
             lnhub.ops.verrpc.VersionRequest.getDescriptor().getFile(),
+            lnhub.ops.wtclientrpc.Tower.getDescriptor().getFile(),
             lnhub.ops.chainrpc.GetBlockRequest.getDescriptor().getFile(),
             lnhub.ops.chainrpc.BlockEpoch.getDescriptor().getFile());
 
@@ -48,6 +49,7 @@ class LndNumbersTest {
                 .containsExactlyInAnyOrder("enum lnrpc.CommitmentType ZERO_FEE_COMMITMENTS 100",
                         "field lnrpc.Channel pending_splices 100 repeated PendingSplice",
                         "field lnrpc.Channel former_channel_points 101 repeated string",
+                        "field lnrpc.Channel watchtower_eligible 102 bool",
                         "field lnrpc.PendingChannelsResponse pending_splices 100 repeated PendingSplice");
     }
 

@@ -38,8 +38,8 @@ class PageMessagesTest {
                 5, 50, List.of());
         Earned earned = Earned.of(node.books().report(Optional.empty(), Optional.empty()).toCompletableFuture().join());
         return PageMessages.overview(new Checkup.Facts(Optional.empty(), List.of(),
-                Optional.of(node.channels().toCompletableFuture().join()), pending, Optional.empty(), List.of()),
-                List.of(), seen, earned, node.network()).build();
+                Optional.of(node.channels().toCompletableFuture().join()), pending, Optional.empty(), List.of(),
+                Optional.empty()), List.of(), seen, earned, node.network()).build();
     }
 
     @Test

@@ -2,14 +2,17 @@ package lnhub.ops.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import lnhub.actors.api.NodeApi.Channel;
 import lnhub.actors.api.NodeApi.NodeInfo;
 import lnhub.actors.api.NodeApi.PendingChannel;
 import lnhub.actors.api.NodeApi.WalletBalance;
 import lnhub.actors.api.NodeMember;
 import lnhub.actors.api.NodeMember.State;
+import lnhub.actors.api.TowerApi;
 import lnhub.ops.FakeFigures;
 import lnhub.ops.FakeNode;
 import lnhub.protocol.channel.enforcement.PendingClaim;
@@ -48,7 +51,7 @@ class CheckupTest {
     private List<Finding> findings(boolean synced, NodeMember member, List<PendingChannel> pending,
             WalletBalance wallet) {
         return checkup.findings(new Checkup.Facts(Optional.of(info(synced)), List.of(member),
-                Optional.of(channels()), pending, Optional.of(wallet), List.of()));
+                Optional.of(channels()), pending, Optional.of(wallet), List.of(), Optional.empty()));
     }
 
     @Test
@@ -107,14 +110,28 @@ class CheckupTest {
     @Test
     void aNodeThatTellsNothingHasOnlyWhy() {
         assertThat(checkup.findings(new Checkup.Facts(Optional.empty(), List.of(), Optional.empty(), List.of(),
-                Optional.empty(), List.of("no", "no")))).singleElement().satisfies(finding ->
+                Optional.empty(), List.of("no", "no"), Optional.empty()))).singleElement().satisfies(finding ->
                         assertThat(finding.what()).isEqualTo("Not everything can be shown: no."));
     }
 
     @Test
     void aNodeWithoutChannelsIsToldToOpenOne() {
         assertThat(checkup.findings(new Checkup.Facts(Optional.of(info(true)), List.of(), Optional.of(List.of()),
-                List.of(), Optional.of(RICH), List.of()))).singleElement().satisfies(finding ->
+                List.of(), Optional.of(RICH), List.of(), Optional.empty()))).singleElement().satisfies(finding ->
                         assertThat(finding.todo()).contains("hub openchannel"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, , ''", "10, , 'The watchtower backlog is 1,200, and its oldest state has waited for 10 minutes.'",
+        "0, 23, 'Revoked states were dropped in the last 24 hours, and no watchtower has them.'", "0, 24, ''"})
+    void aBacklogThatGrowsAndDroppedStatesNeedTheOperator(int waitedMinutes, Integer droppedHoursAgo, String what) {
+        TowerApi.Stats stats = new TowerApi.Stats(5, 1_200, Duration.ofMinutes(waitedMinutes), 3,
+                Optional.ofNullable(droppedHoursAgo).map(Duration::ofHours), 1, 0);
+
+        List<Finding> found = checkup.findings(new Checkup.Facts(Optional.empty(), List.of(), Optional.empty(),
+                List.of(), Optional.empty(), List.of(), Optional.of(stats)));
+
+        assertThat(found.stream().filter(Finding::needed).map(Finding::what).collect(Collectors.joining()))
+                .isEqualTo(what);
     }
 }

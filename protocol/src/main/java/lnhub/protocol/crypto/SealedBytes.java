@@ -13,7 +13,7 @@ import lnhub.protocol.units.Bytes32;
  */
 public final class SealedBytes {
     /** What sealing adds: the salt of the key in front, the MAC behind. */
-    private static final int OVERHEAD = Bytes32.SIZE + Aead.MAC_SIZE;
+    public static final int OVERHEAD = Bytes32.SIZE + Aead.MAC_SIZE;
     private static final byte[] SALT = "salt".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] KEY = "key".getBytes(StandardCharsets.US_ASCII);
 

@@ -58,9 +58,13 @@ public final class CommitmentScripts {
 
     /** The script of to_local, and of the output of every HTLC transaction: the holder's money, after the delay. */
     public Bytes toHolder() {
-        return Bytes.wrap(concat(ops(Op.IF), push(keys.revocationKey().unsafeArray()), ops(Op.ELSE),
+        return toHolder(keys.revocationKey(), keys.holderDelayedKey(), toSelfDelay);
+    }
+
+    public static Bytes toHolder(PublicKey revocationKey, PublicKey holderDelayedKey, int toSelfDelay) {
+        return Bytes.wrap(concat(ops(Op.IF), push(revocationKey.unsafeArray()), ops(Op.ELSE),
                 Op.number(toSelfDelay), ops(Op.CHECKSEQUENCEVERIFY, Op.DROP),
-                push(keys.holderDelayedKey().unsafeArray()), ops(Op.ENDIF, Op.CHECKSIG)));
+                push(holderDelayedKey.unsafeArray()), ops(Op.ENDIF, Op.CHECKSIG)));
     }
 
     /** The witness script of to_remote with anchors; empty without, where the output is a P2WPKH. */

@@ -31,6 +31,7 @@ public record Features(Bytes bits) {
     public static final int ATTRIBUTION_DATA = 36;
     public static final int ONION_MESSAGES = 38;
     public static final int ZERO_FEE_COMMITMENTS = 40;
+    public static final int PROVIDE_STORAGE = 42;
     public static final int CHANNEL_TYPE = 44;
     public static final int SCID_ALIAS = 46;
     public static final int PAYMENT_METADATA = 48;
@@ -56,7 +57,7 @@ public record Features(Bytes bits) {
             Map.entry(ATTRIBUTION_DATA, "option_attribution_data"),
             Map.entry(ONION_MESSAGES, "option_onion_messages"),
             Map.entry(ZERO_FEE_COMMITMENTS, "zero_fee_commitments"),
-            Map.entry(42, "option_provide_storage"),
+            Map.entry(PROVIDE_STORAGE, "option_provide_storage"),
             Map.entry(CHANNEL_TYPE, "option_channel_type"),
             Map.entry(SCID_ALIAS, "option_scid_alias"),
             Map.entry(PAYMENT_METADATA, "option_payment_metadata"),

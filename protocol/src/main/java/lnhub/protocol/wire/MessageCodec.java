@@ -43,6 +43,8 @@ public final class MessageCodec {
             case Warning warning -> SetupCodec.write(warning, writer);
             case Ping ping -> SetupCodec.write(ping, writer);
             case Pong pong -> SetupCodec.write(pong, writer);
+            case PeerStorage storage -> writer.bytesWithLength(storage.blob());
+            case PeerStorageRetrieval retrieval -> writer.bytesWithLength(retrieval.blob());
             case OnionMessage onion -> onion.write(writer);
             case UnknownMessage unknown -> writer.bytes(unknown.payload());
         }
@@ -71,6 +73,8 @@ public final class MessageCodec {
             case ErrorMessage.TYPE -> SetupCodec.readError(reader);
             case Ping.TYPE -> SetupCodec.readPing(reader);
             case Pong.TYPE -> SetupCodec.readPong(reader);
+            case PeerStorage.TYPE -> new PeerStorage(reader.bytesWithLength("blob"));
+            case PeerStorageRetrieval.TYPE -> new PeerStorageRetrieval(reader.bytesWithLength("blob"));
             case OpenChannel.TYPE -> OpeningCodec.readOpenChannel(reader);
             case AcceptChannel.TYPE -> OpeningCodec.readAcceptChannel(reader);
             case FundingCreated.TYPE -> OpeningCodec.readFundingCreated(reader);

@@ -44,6 +44,7 @@ final class Messages {
                 Combinators.combine(bytes32(), bytes(0, 100)).as(Warning::new),
                 Combinators.combine(u16(), Arbitraries.integers().between(0, 65529)).as(Ping::new),
                 Arbitraries.integers().between(0, 65531).map(Pong::new),
+                bytes(0, 1_400).map(PeerStorage::new), bytes(0, 1_400).map(PeerStorageRetrieval::new),
                 Combinators.combine(points(1), bytes(0, 1_400))
                         .as((keys, packet) -> new OnionMessage(keys.getFirst(), packet))));
     }

@@ -35,6 +35,7 @@ import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.RoutingApi;
 import lnhub.actors.api.SharedKeyApi;
 import lnhub.actors.api.SpliceApi;
+import lnhub.actors.api.TowerApi;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.api.WalletApi;
 import lnhub.node.sandbox.demo.SimulatedNetwork.Fault;
@@ -152,6 +153,11 @@ final class SimulatedNode implements NodeApi {
 
     @Override
     public BlockApi blocks() {
+        throw notTold();
+    }
+
+    @Override
+    public TowerApi towers() {
         throw notTold();
     }
 
