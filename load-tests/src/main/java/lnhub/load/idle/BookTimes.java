@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import lnhub.load.flood.HubUnderTest;
 import lnhub.load.report.IdleReport;
@@ -12,10 +13,12 @@ import lnhub.node.sandbox.processes.Await;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.hubrpc.BooksReportRequest;
 import lnhub.ops.hubrpc.ChannelTableRequest;
+import lnhub.ops.hubrpc.ChannelTableResponse;
 import lnhub.ops.hubrpc.ExportBooksRequest;
 import lnhub.ops.hubrpc.ExportBooksResponse;
 import lnhub.ops.hubrpc.OverviewRequest;
 import lnhub.ops.hubrpc.PageGrpc;
+import lnhub.ops.page.Earned;
 
 /** How long the books and the page take. Each is timed once, at its first use: the page keeps its answers. */
 record BookTimes(HubUnderTest hub, Consumer<String> progress) {
@@ -33,12 +36,18 @@ record BookTimes(HubUnderTest hub, Consumer<String> progress) {
         BooksReportRequest year = day.toBuilder().setFrom(today.minusDays(YEAR_DAYS).toString()).build();
         return List.of(
                 until("the history is summed", () -> node.books().booksReport(day).getWarningsCount() == 0),
-                until("the page, with its profits and its table of channels", () ->
-                        page.overview(OverviewRequest.getDefaultInstance()).getProfitsCount() > 0
-                        && page.channelTable(ChannelTableRequest.newBuilder().setDays(30).build()).getCount() > 0),
+                until("the page, with its profits and its table of channels", () -> isComplete(page)),
                 until("BooksReport of a year",
                         () -> node.books().booksReport(year).getTotal().getTotals().getForwardsOut() >= forwards),
                 export(node, forwards));
+    }
+
+    /** Asks for both parts at once, as the page does when it is opened. */
+    private static boolean isComplete(PageGrpc.PageBlockingStub page) {
+        CompletableFuture<ChannelTableResponse> table = CompletableFuture.supplyAsync(() ->
+                page.channelTable(ChannelTableRequest.newBuilder().setDays(Earned.DAYS).build()));
+        boolean hasProfits = page.overview(OverviewRequest.getDefaultInstance()).getProfitsCount() > 0;
+        return table.join().getChannelsList().stream().anyMatch(channel -> channel.getForwards() > 0) && hasProfits;
     }
 
     private IdleReport.Answer until(String name, Await.Condition done) throws IOException, InterruptedException {

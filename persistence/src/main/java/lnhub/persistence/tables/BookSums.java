@@ -195,11 +195,15 @@ public final class BookSums {
 
     /** One account is found by whole keys: a range of days would read the rows of all accounts. */
     private void query(String sums, Range range, Optional<Account> only, Sql.Row<Figures> each) throws SQLException {
-        Sql.query(dataSource, "SELECT account, " + sums + " FROM book_sum WHERE span = " + range.span()
+        String sql = "SELECT account, " + sums + " FROM book_sum WHERE span = " + range.span()
                 + (only.isPresent() ? " AND first_day IN (" + firstDays(range) + ") AND account = ?"
                         : " AND first_day >= " + range.from().toEpochDay() + " AND first_day < "
                                 + range.to().toEpochDay())
-                + " GROUP BY account", each, only.stream().map(account -> account.id().unsafeArray()).toArray());
+                + " GROUP BY account";
+        Sql.transaction(dataSource, connection -> {
+            Dialect.of(connection).planForRangeSums(connection);
+            return Sql.query(connection, sql, each, only.stream().map(account -> account.id().unsafeArray()).toArray());
+        });
     }
 
     private static String firstDays(Range range) {

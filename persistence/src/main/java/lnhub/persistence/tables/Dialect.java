@@ -170,6 +170,14 @@ public enum Dialect {
             Sql.update(connection, "SET LOCAL lock_timeout = '300ms'");
         }
 
+        /** Its planner takes a range of a key's second column for scattered rows, and would scan the whole table. */
+        @Override
+        void planForRangeSums(Connection connection) throws SQLException {
+            Sql.update(connection, "SET LOCAL enable_seqscan = off");
+            Sql.update(connection, "SET LOCAL work_mem = '32MB'");
+            Sql.update(connection, "SET LOCAL max_parallel_workers_per_gather = 0");
+        }
+
         @Override
         String now() {
             return "statement_timestamp()";
@@ -269,6 +277,11 @@ public enum Dialect {
     /** Until the transaction ends, a statement fails that waits for a lock for longer than payments should. */
     void waitBrieflyForLocks(Connection connection) throws SQLException {
         // Where only one process runs, nobody holds one.
+    }
+
+    /** Until the transaction ends, ranges are read by their index and grouped in memory, on one core. */
+    void planForRangeSums(Connection connection) throws SQLException {
+        // H2 does so by itself.
     }
 
     /** Whether it has failed for {@link #waitBrieflyForLocks}: PostgreSQL's lock_not_available. */
