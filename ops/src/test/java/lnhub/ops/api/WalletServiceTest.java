@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.CallOptions;
 import io.grpc.stub.ClientCalls;
-import java.util.List;
 import lnhub.actors.api.WalletApi;
 import lnhub.ops.FakeNode;
 import lnhub.ops.lnrpc.GetTransactionsRequest;
@@ -114,16 +113,14 @@ class WalletServiceTest extends ApiFixture {
                 .hasMessageContaining("INVALID_ARGUMENT: key_family must be 6");
     }
 
-    /** ln-service compares all of the text: the wallet keeps no list of its addresses, and has no keys for others. */
+    /** ln-service compares all of the text: the wallet has no keys for others. */
     @Test
     void whatTheWalletCannotTellIsUnknownInLndsWords() {
-        for (String call : List.of("ListAddresses", "DeriveNextKey")) {
-            var method = WalletKitGrpc.getDeriveKeyMethod().toBuilder()
-                    .setFullMethodName("walletrpc.WalletKit/" + call).build();
-            assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT,
-                    KeyLocator.getDefaultInstance())).hasMessage("UNIMPLEMENTED: unknown method " + call
-                    + " for service walletrpc.WalletKit");
-        }
+        var method = WalletKitGrpc.getDeriveKeyMethod().toBuilder()
+                .setFullMethodName("walletrpc.WalletKit/DeriveNextKey").build();
+        assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT,
+                KeyLocator.getDefaultInstance()))
+                .hasMessage("UNIMPLEMENTED: unknown method DeriveNextKey for service walletrpc.WalletKit");
     }
 
     @Test

@@ -111,7 +111,8 @@ function engine({fee_engine: state}) {
       figure: state.rebalance ? `${fee(+state.rebalance_spent_msat)} sat` : '',
       more: state.rebalance ? `of a budget of ${fee(+state.rebalance_budget_msat)} sat` : ''},
     ...state.decided.map(({peer_alias: alias, chan_id: id, last_decision: last}) => ({
-      what: named(alias, id), figure: `${number(last.before.fee_rate_ppm)} \u2192 ${number(last.after.fee_rate_ppm)} ppm`,
+      what: named(alias, id),
+      figure: `${number(last.before.fee_rate_ppm)} \u2192 ${number(last.after.fee_rate_ppm)} ppm`,
       more: `${last.applied ? 'set' : 'suggested'} ${moment(+last.at_ms)}: `
           + last.rules.map(rule => rule.name.toLowerCase().replaceAll('_', ' ')).join(', ')}))];
   lines(byId('engine'), all, line => all.indexOf(line), line => line, 'Not available.');

@@ -62,7 +62,8 @@ export function show(told, wanted) {
   const others = make('a', '', 'All channels with this peer');
   others.href = `#peer/${told.pub_key}`;
   others.hidden = wanted.startsWith('peer/');
-  const refused = part('Failures while this page is open', place => lines(place, told.refusals, refusal => refusal.at_ms + refusal.why,
+  const refused = part('Failures while this page is open', place => lines(place, told.refusals,
+    refusal => refusal.at_ms + refusal.why,
     refusal => ({what: refusal.why, figure: refusal.amount === '0' ? '' : `${number(refusal.amount)} sat`,
       more: time(+refusal.at_ms)}), 'None.'));
   byId('told').replaceChildren(make('p', 'key soft', told.pub_key), all,
