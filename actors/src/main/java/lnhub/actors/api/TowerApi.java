@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.peer.discovery.PeerAddress;
 import lnhub.protocol.crypto.PublicKey;
 
 /** The client of lnd's watchtowers. What is changed here holds for all processes. */

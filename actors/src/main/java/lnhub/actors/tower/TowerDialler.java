@@ -1,9 +1,9 @@
 package lnhub.actors.tower;
 
 import java.util.concurrent.CompletionStage;
+import lnhub.actors.api.PeerAddress;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
-import lnhub.actors.peer.discovery.PeerAddress;
 import lnhub.protocol.crypto.PrivateKey;
 
 /** Connects as BOLT 8 says, through Tor where the settings ask for it, but with another key than the node's. */

@@ -2,7 +2,7 @@ package lnhub.actors.tower;
 
 import java.time.Duration;
 import java.util.List;
-import lnhub.actors.peer.discovery.PeerAddress;
+import lnhub.actors.api.PeerAddress;
 
 /**
  * The section hub.watchtowers.

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import lnhub.actors.StageFailure;
+import lnhub.actors.api.PeerAddress;
 import lnhub.actors.directory.ShownConnection;
 import lnhub.protocol.crypto.PublicKey;
 import org.slf4j.Logger;

@@ -1,4 +1,4 @@
-package lnhub.actors.peer.discovery;
+package lnhub.actors.api;
 
 import lnhub.protocol.crypto.PublicKey;
 
