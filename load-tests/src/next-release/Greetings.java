@@ -11,15 +11,14 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import lnhub.actors.cluster.ServiceKeys;
+import lnhub.persistence.kryo.Capability;
 import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.persistence.kryo.KryoRegistry;
-import lnhub.persistence.tables.Release;
 import org.slf4j.LoggerFactory;
 
 /** A feature of the drill's next release: once that is committed, its processes send each other a new message. */
 final class Greetings {
     private static final ServiceKey<Hello> KEY = ServiceKeys.named("greetings");
-    private static final int SINCE = Release.OWN.clusterVersion();
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     record Hello() {
@@ -29,7 +28,8 @@ final class Greetings {
     }
 
     static void register(KryoRegistry.Builder table) {
-        table.register(KryoRegistry.HIGHEST_ID, Hello.class, 1).since(SINCE, Hello.class);
+        table.register(KryoRegistry.HIGHEST_ID, Hello.class, 1)
+                .since(Capability.GREETINGS.clusterVersion(), Hello.class);
     }
 
     static void start(ActorSystem<?> system, ClusterVersion version) {
@@ -48,7 +48,7 @@ final class Greetings {
                     return Behaviors.same();
                 }), "greeted", Props.empty())));
         system.scheduler().scheduleWithFixedDelay(PAUSE, PAUSE, () -> {
-            if (version.allows(SINCE)) {
+            if (version.allows(Capability.GREETINGS)) {
                 all.get().stream().filter(other -> other.path().address().hasGlobalScope())
                         .forEach(other -> other.tell(new Hello()));
             }

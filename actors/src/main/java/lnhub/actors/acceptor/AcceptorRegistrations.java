@@ -30,12 +30,6 @@ public final class AcceptorRegistrations {
     private record RequestV1(PublicKey nodeId, Bytes32 chainHash, Bytes32 id, long fundingSat, long pushMsat,
             long dustLimitSat, long maxInFlightMsat, long reserveSat, long minHtlcMsat, int feeratePerKw, int csvDelay,
             int maxAcceptedHtlcs, int flags, boolean anchors, boolean zeroConf, boolean scidAlias) {
-        static RequestV1 of(AcceptorApi.Request r) {
-            return new RequestV1(r.nodeId(), r.chainHash(), r.id(), r.fundingSat(), r.pushMsat(), r.dustLimitSat(),
-                    r.maxInFlightMsat(), r.reserveSat(), r.minHtlcMsat(), r.feeratePerKw(), r.csvDelay(),
-                    r.maxAcceptedHtlcs(), r.flags(), r.anchors(), r.zeroConf(), r.scidAlias());
-        }
-
         AcceptorApi.Request now() {
             return new AcceptorApi.Request(nodeId, chainHash, id, fundingSat, pushMsat, dustLimitSat, maxInFlightMsat,
                     reserveSat, minHtlcMsat, feeratePerKw, csvDelay, maxAcceptedHtlcs, flags, anchors, zeroConf,
@@ -48,7 +42,6 @@ public final class AcceptorRegistrations {
         table.former(FundeeTerms.class, 1, TermsV1.class, TermsV1::now);
         table.register(801, AcceptorApi.Request.class, 2);
         table.former(AcceptorApi.Request.class, 1, RequestV1.class, RequestV1::now);
-        table.since(2, AcceptorApi.Request.class, RequestV1::of);
         table.register(802, AcceptorMessage.Question.class, 1);
         table.register(803, Verdict.Accepted.class, 2);
         table.former(Verdict.Accepted.class, 1, AcceptedV1.class, AcceptedV1::now);

@@ -11,10 +11,6 @@ import lnhub.protocol.units.ShortChannelId;
 /** 821 to 829: channels as backups have them, and what is told when they are made and restored. */
 public final class BackupRegistrations {
     private record RestoreV1(ParamsV2 params, Optional<ShortChannelId> place, int openedAtHeight) {
-        static RestoreV1 of(Command.Restore now) {
-            return new RestoreV1(ParamsV2.of(now.params(), now.funding()), now.place(), now.openedAtHeight());
-        }
-
         Command.Restore now() {
             return new Command.Restore(params.now(), params.output(), place, openedAtHeight);
         }
@@ -22,11 +18,6 @@ public final class BackupRegistrations {
 
     private record SavedChannelV1(ParamsV2 params, Optional<ShortChannelId> place, int openedAtHeight,
             List<PeerCommand.Address> addresses) {
-        static SavedChannelV1 of(SavedChannel now) {
-            return new SavedChannelV1(ParamsV2.of(now.params(), now.funding()), now.place(), now.openedAtHeight(),
-                    now.addresses());
-        }
-
         SavedChannel now() {
             return new SavedChannel(params.now(), params.output(), place, openedAtHeight, addresses);
         }
@@ -37,13 +28,11 @@ public final class BackupRegistrations {
 
     public static void register(KryoRegistry.Builder table) {
         table.register(821, Command.Restore.class, 2)
-                .former(Command.Restore.class, 1, RestoreV1.class, RestoreV1::now)
-                .since(2, Command.Restore.class, RestoreV1::of);
+                .former(Command.Restore.class, 1, RestoreV1.class, RestoreV1::now);
         table.register(822, PeerCommand.Locate.class, 1);
         table.register(823, PeerCommand.Located.class, 1);
         table.register(824, PeerCommand.Recall.class, 1);
         table.register(825, SavedChannel.class, 2)
-                .former(SavedChannel.class, 1, SavedChannelV1.class, SavedChannelV1::now)
-                .since(2, SavedChannel.class, SavedChannelV1::of);
+                .former(SavedChannel.class, 1, SavedChannelV1.class, SavedChannelV1::now);
     }
 }

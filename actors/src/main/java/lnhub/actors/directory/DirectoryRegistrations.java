@@ -25,11 +25,6 @@ public final class DirectoryRegistrations {
     private record NodeChannelV1(ChannelRef ref, ParamsV2 params, ShortChannelId shortChannelId,
             Optional<ShortChannelId> remoteAlias, boolean usable, long sendableMsat, int freeSlots,
             RelayPolicy policy) {
-        static NodeChannelV1 of(NodeChannel now) {
-            return new NodeChannelV1(now.ref(), ParamsV2.of(now.params(), now.funding()), now.shortChannelId(),
-                    now.remoteAlias(), now.usable(), now.sendableMsat(), now.freeSlots(), now.policy());
-        }
-
         NodeChannel now() {
             return new NodeChannel(ref, params.now(), params.output(), shortChannelId, remoteAlias, usable,
                     sendableMsat, freeSlots, policy);
@@ -43,8 +38,7 @@ public final class DirectoryRegistrations {
     }
 
     public static void register(KryoRegistry.Builder table) {
-        table.register(700, NodeChannel.class, 2).former(NodeChannel.class, 1, NodeChannelV1.class, NodeChannelV1::now)
-                .since(2, NodeChannel.class, NodeChannelV1::of);
+        table.register(700, NodeChannel.class, 2).former(NodeChannel.class, 1, NodeChannelV1.class, NodeChannelV1::now);
         table.register(701, RelayPolicy.class, 2);
         table.former(RelayPolicy.class, 1, RelayPolicyV1.class, RelayPolicyV1::now);
         table.register(708, InboundFee.class, 1);

@@ -53,11 +53,6 @@ public final class MessageRegistrations {
 
     private record OpenV2(ChannelRef ref, PublicKey remoteNodeId, Bytes32 temporaryChannelId, long fundingSat,
             long pushMsat, boolean announce, CommitmentFormat format, Bytes closeScript, OptionalInt feeratePerKw) {
-        static OpenV2 of(Command.Open open) {
-            return new OpenV2(open.ref(), open.remoteNodeId(), open.temporaryChannelId(), open.fundingSat(),
-                    open.pushMsat(), open.announce(), open.format(), open.closeScript(), open.feeratePerKw());
-        }
-
         Command.Open now() {
             return new Command.Open(ref, remoteNodeId, temporaryChannelId, fundingSat, pushMsat, announce, format,
                     closeScript, feeratePerKw);
@@ -117,11 +112,6 @@ public final class MessageRegistrations {
 
     private record OpenWithPeerV2(long fundingSat, long pushMsat, boolean announce, boolean anchors,
             Optional<String> closeAddress, ActorRef<Effect.Outcome> replyTo, OptionalInt feeratePerKw) {
-        static OpenWithPeerV2 of(PeerCommand.Open open) {
-            return new OpenWithPeerV2(open.fundingSat(), open.pushMsat(), open.announce(), open.anchors(),
-                    open.closeAddress(), open.replyTo(), open.feeratePerKw());
-        }
-
         PeerCommand.Open now() {
             return new PeerCommand.Open(fundingSat, pushMsat, announce, anchors, closeAddress, replyTo, feeratePerKw);
         }
@@ -162,7 +152,6 @@ public final class MessageRegistrations {
         table.register(615, Command.Open.class, 3);
         table.former(Command.Open.class, 1, OpenV1.class, OpenV1::now);
         table.former(Command.Open.class, 2, OpenV2.class, OpenV2::now);
-        table.since(2, Command.Open.class, OpenV2::of);
         table.register(616, Command.Accept.class, 2);
         table.former(Command.Accept.class, 1, AcceptV1.class, AcceptV1::now);
         table.register(617, Command.Close.class, 4);
@@ -171,7 +160,7 @@ public final class MessageRegistrations {
         table.former(Command.Close.class, 3, CloseV3.class, CloseV3::now);
         table.register(618, Command.DeclareLost.class, 1);
         table.register(619, Command.ForceClose.class, 1);
-        table.register(992, Command.TrustImport.class, 1).since(2, Command.TrustImport.class);
+        table.register(992, Command.TrustImport.class, 1);
         table.register(620, Command.ChangeFeerate.class, 1);
         table.register(638, Command.GiveUpOpening.class, 1);
         table.register(639, Command.PeerWarning.class, 1);
@@ -224,13 +213,13 @@ public final class MessageRegistrations {
     }
 
     private static void splicing(KryoRegistry.Builder table) {
-        table.register(1060, Command.Splice.class, 1).since(2, Command.Splice.class);
-        table.register(1061, SpliceRequest.class, 1).since(2, SpliceRequest.class);
-        table.register(1062, Contribution.class, 1).since(2, Contribution.class);
-        table.register(1063, Contribution.WalletInput.class, 1).since(2, Contribution.WalletInput.class);
-        table.register(1064, Command.SplicePrepared.class, 1).since(2, Command.SplicePrepared.class);
-        table.register(1065, Command.SpliceUnprepared.class, 1).since(2, Command.SpliceUnprepared.class);
-        table.register(1066, Command.RevokedPruned.class, 1).since(2, Command.RevokedPruned.class);
+        table.register(1060, Command.Splice.class, 1);
+        table.register(1061, SpliceRequest.class, 1);
+        table.register(1062, Contribution.class, 1);
+        table.register(1063, Contribution.WalletInput.class, 1);
+        table.register(1064, Command.SplicePrepared.class, 1);
+        table.register(1065, Command.SpliceUnprepared.class, 1);
+        table.register(1066, Command.RevokedPruned.class, 1);
     }
 
     private static void outcomes(KryoRegistry.Builder table) {
@@ -255,7 +244,6 @@ public final class MessageRegistrations {
         table.register(668, PeerCommand.Open.class, 3);
         table.former(PeerCommand.Open.class, 1, OpenWithPeerV1.class, OpenWithPeerV1::now);
         table.former(PeerCommand.Open.class, 2, OpenWithPeerV2.class, OpenWithPeerV2::now);
-        table.since(2, PeerCommand.Open.class, OpenWithPeerV2::of);
         table.register(669, PeerCommand.Query.class, 1);
         table.register(670, PeerCommand.Status.class, 1);
         table.register(671, PeerCommand.Answer.Done.class, 1);

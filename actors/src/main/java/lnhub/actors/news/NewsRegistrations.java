@@ -32,7 +32,7 @@ public final class NewsRegistrations {
         table.register(786, ChannelNews.Active.class, 1);
         table.register(787, ChannelNews.Closed.class, 1);
         table.register(788, ChannelNews.Resolved.class, 1);
-        table.register(1070, ChannelNews.Splicing.class, 1).since(2, ChannelNews.Splicing.class);
+        table.register(1070, ChannelNews.Splicing.class, 1);
         table.register(789, ListedInvoice.class, 1);
         table.register(790, HtlcEvent.class, 1);
         table.register(791, HtlcEvent.Htlc.class, 1);

@@ -37,11 +37,6 @@ public final class WalletRegistrations {
     private record ChannelSweepsV1(ChannelRef channel, int height, Estimates estimates, Bytes script,
             boolean needsUtxos, long admittedWeight, List<SweepRequest> requests,
             List<ChannelSweeps.Attempt> attempts) {
-        static ChannelSweepsV1 of(ChannelSweeps now) {
-            return new ChannelSweepsV1(now.channel(), now.height(), now.estimates(), now.script(), now.needsUtxos(),
-                    now.admittedWeight(), now.requests(), now.attempts());
-        }
-
         ChannelSweeps now() {
             return new ChannelSweeps(channel, height, estimates, script, needsUtxos,
                     UnsignedTransaction.DEFAULT_VERSION, admittedWeight, requests, attempts);
@@ -61,8 +56,7 @@ public final class WalletRegistrations {
         table.register(960, WalletRequest.Sweep.class, 1);
         table.register(961, WalletAnswer.Orders.class, 1);
         table.register(962, ChannelSweeps.class, 2)
-                .former(ChannelSweeps.class, 1, ChannelSweepsV1.class, ChannelSweepsV1::now)
-                .since(2, ChannelSweeps.class, ChannelSweepsV1::of);
+                .former(ChannelSweeps.class, 1, ChannelSweepsV1.class, ChannelSweepsV1::now);
         table.register(963, ChannelSweeps.Attempt.class, 1);
         table.register(964, SweepRequest.class, 1);
         table.register(965, SweepRequest.Parent.class, 1);
@@ -74,7 +68,7 @@ public final class WalletRegistrations {
         table.register(721, OwnerMessage.Ask.class, 1);
         table.register(722, WalletRequest.NewAddress.class, 2);
         table.former(WalletRequest.NewAddress.class, 1, NewAddressV1.class, NewAddressV1::now);
-        table.register(1080, WalletRequest.NewTaprootAddress.class, 1).since(2, WalletRequest.NewTaprootAddress.class);
+        table.register(1080, WalletRequest.NewTaprootAddress.class, 1);
         table.register(723, WalletRequest.GetBalance.class, 1);
         table.register(724, WalletRequest.GetCoins.class, 1);
         table.register(725, WalletRequest.Fund.class, 1);

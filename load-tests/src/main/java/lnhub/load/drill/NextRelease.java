@@ -32,6 +32,8 @@ final class NextRelease implements Releases {
             new Edit("persistence/src/main/java/lnhub/persistence/tables/Release.java",
                     "new Release\\((\\d+), List.of\\(([^)]*)\\)",
                     "new Release($1 + 1, List.of($2, \"next-release.sql\")"),
+            new Edit("persistence/src/main/java/lnhub/persistence/kryo/Capability.java", "enum Capability \\{",
+                    "$0 GREETINGS(lnhub.persistence.tables.Release.OWN.clusterVersion()),"),
             new Edit("protocol/src/main/java/lnhub/protocol/channel/commitment/Origin.java",
                     "record Forwarded\\(ChannelRef incoming, long htlcId\\) implements Origin \\{", """
                     record Forwarded(ChannelRef incoming, long htlcId, int added) implements Origin {

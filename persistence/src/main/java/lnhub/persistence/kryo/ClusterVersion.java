@@ -18,6 +18,11 @@ public final class ClusterVersion {
         return new ClusterVersion(Integer.MAX_VALUE);
     }
 
+    /** Whether every process that can run on the database has that capability. */
+    public boolean allows(Capability capability) {
+        return allows(capability.clusterVersion());
+    }
+
     /** Whether what came with that cluster version may be stored and sent. */
     public boolean allows(int version) {
         return committed.get() >= version;

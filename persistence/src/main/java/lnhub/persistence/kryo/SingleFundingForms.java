@@ -27,10 +27,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
-/**
- * The stored forms of cluster version 1, where a channel's only funding output was part of its parameters. They are
- * read for ever, and written until version 2 is committed.
- */
+/** The stored forms of releases without splices, where a channel's only funding output was part of its parameters. */
 public final class SingleFundingForms {
     private SingleFundingForms() {
     }
@@ -44,14 +41,6 @@ public final class SingleFundingForms {
 
     record SideV1(BasepointsV1 basepoints, long dustLimitSat, long maxHtlcValueInFlightMsat, long channelReserveSat,
             long htlcMinimumMsat, int toSelfDelay, int maxAcceptedHtlcs, Optional<Bytes> upfrontShutdownScript) {
-        static SideV1 of(SideParams side, PublicKey fundingKey) {
-            Basepoints points = side.basepoints();
-            return new SideV1(new BasepointsV1(fundingKey, points.revocation(), points.payment(),
-                    points.delayedPayment(), points.htlc()), side.dustLimitSat(), side.maxHtlcValueInFlightMsat(),
-                    side.channelReserveSat(), side.htlcMinimumMsat(), side.toSelfDelay(), side.maxAcceptedHtlcs(),
-                    side.upfrontShutdownScript());
-        }
-
         SideParams now() {
             return new SideParams(basepoints.now(), dustLimitSat, maxHtlcValueInFlightMsat, channelReserveSat,
                     htlcMinimumMsat, toSelfDelay, maxAcceptedHtlcs, upfrontShutdownScript);
@@ -73,14 +62,6 @@ public final class SingleFundingForms {
             boolean funder, boolean announced, CommitmentFormat format, OutPoint funding, long capacitySat,
             SideV1 local, SideV1 remote, int minimumDepth, boolean anySegwit, Bytes closeScript, boolean aliasOnly,
             boolean zeroConf) {
-        public static ParamsV2 of(ChannelParams params, FundingOutput output) {
-            return new ParamsV2(params.ref(), params.channelId(), params.localNodeId(), params.remoteNodeId(),
-                    params.funder(), params.announced(), params.format(), output.outPoint(), output.capacitySat(),
-                    SideV1.of(params.local(), output.localKey()), SideV1.of(params.remote(), output.remoteKey()),
-                    params.minimumDepth(), params.anySegwit(), params.closeScript(), params.aliasOnly(),
-                    params.zeroConf());
-        }
-
         public ChannelParams now() {
             return new ChannelParams(ref, channelId, localNodeId, remoteNodeId, funder, announced, format, local.now(),
                     remote.now(), minimumDepth, anySegwit, closeScript, aliasOnly, zeroConf);
@@ -99,15 +80,6 @@ public final class SingleFundingForms {
             int feeratePerKw, List<Commitments.StagedFee> fees, HtlcTable<Htlc.Offered> offered,
             HtlcTable<Htlc.Received> received, long nextOfferedId, long nextReceivedId, SecretStore secrets,
             List<Update> unacked, boolean commitmentSentLast, long sentMsat, long receivedMsat) {
-        static CommitmentsV1 of(Commitments now) {
-            Funding funding = now.funding();
-            return new CommitmentsV1(ParamsV2.of(now.params(), funding.output()),
-                    new LocalV1(now.localNumber(), funding.signature(), funding.htlcSignatures()), now.remote(),
-                    now.localMsat(), now.remoteMsat(), now.feeratePerKw(), now.fees(), now.offered(), now.received(),
-                    now.nextOfferedId(), now.nextReceivedId(), now.secrets(), now.unacked(), now.commitmentSentLast(),
-                    now.sentMsat(), now.receivedMsat());
-        }
-
         Commitments now() {
             return new Commitments(params.now(),
                     List.of(new Funding(params.output(), local.signature, local.htlcSignatures)), local.number, remote,
@@ -121,15 +93,6 @@ public final class SingleFundingForms {
             Optional<Event.AnnouncementSigned> remoteHalf, Optional<Bytes> localShutdown,
             Optional<Bytes> remoteShutdown, int openedAtHeight, OptionalInt highestClosingPerKw,
             OptionalInt chosenClosingPerKw, Optional<Boolean> localShutdownFirst) {
-        static FundedV4 of(Funded now) {
-            Funding funding = now.funding();
-            return new FundedV4(now.commitments().with(funding.stripped()), now.debts(), funding.transaction(),
-                    funding.shortChannelId(), now.remoteReady(), now.remoteAlias(), funding.remoteAnnouncement()
-                            .map(half -> new Event.AnnouncementSigned(half.nodeSignature(), half.bitcoinSignature())),
-                    now.localShutdown(), now.remoteShutdown(), now.openedAtHeight(), now.highestClosingPerKw(),
-                    now.chosenClosingPerKw(), now.localShutdownFirst());
-        }
-
         Funded now() {
             Funding signed = commitments.funding();
             Funding funding = new Funding(signed.output(), fundingTx, shortChannelId, signed.signature(),
@@ -143,63 +106,41 @@ public final class SingleFundingForms {
 
     record ClosedV3(ParamsV2 params, Debts debts, String how, boolean lost, boolean abandoned,
             Optional<Commitments> signed) {
-        static ClosedV3 of(Closed now) {
-            return new ClosedV3(ParamsV2.of(now.params(), now.funding()), now.debts(), now.how(), now.lost(),
-                    now.abandoned(), now.signed());
-        }
-
         Closed now() {
             return new Closed(params.now(), params.output(), debts, how, lost, abandoned, signed);
         }
     }
 
     record FundingCreatedSentV1(ParamsV2 params, Event.Opened opened, Bytes fundingTx) {
-        static FundingCreatedSentV1 of(Event.FundingCreatedSent now) {
-            return new FundingCreatedSentV1(ParamsV2.of(now.params(), now.funding()), now.opened(), now.fundingTx());
-        }
-
         Event.FundingCreatedSent now() {
             return new Event.FundingCreatedSent(params.now(), params.output(), opened, fundingTx);
         }
     }
 
     record FundingSignedSentV1(ParamsV2 params, Event.Opened opened, Signature signature) {
-        static FundingSignedSentV1 of(Event.FundingSignedSent now) {
-            return new FundingSignedSentV1(ParamsV2.of(now.params(), now.funding()), now.opened(), now.signature());
-        }
-
         Event.FundingSignedSent now() {
             return new Event.FundingSignedSent(params.now(), params.output(), opened, signature);
         }
     }
 
     record RestoredV1(ParamsV2 params, Optional<ShortChannelId> place, int openedAtHeight) {
-        static RestoredV1 of(Event.Restored now) {
-            return new RestoredV1(ParamsV2.of(now.params(), now.funding()), now.place(), now.openedAtHeight());
-        }
-
         Event.Restored now() {
             return new Event.Restored(params.now(), params.output(), place, openedAtHeight);
         }
     }
 
     static void register(KryoRegistry.Builder table) {
-        table.since(2, FundingOutput.class).since(2, Funding.class).since(2, Funding.Announcement.class);
-        table.former(Basepoints.class, 1, BasepointsV1.class, BasepointsV1::now).since(2, Basepoints.class)
+        table.former(Basepoints.class, 1, BasepointsV1.class, BasepointsV1::now)
                 .nested(Basepoints.class, 1, BasepointsV1.class).nested(SideParams.class, 1, SideV1.class);
         table.former(ChannelParams.class, 1, ParamsV1.class, old -> old.next().now())
-                .former(ChannelParams.class, 2, ParamsV2.class, ParamsV2::now).since(2, ChannelParams.class)
+                .former(ChannelParams.class, 2, ParamsV2.class, ParamsV2::now)
                 .nested(ChannelParams.class, 2, ParamsV2.class)
                 .former(ParamsV2.class, 1, ParamsV1.class, ParamsV1::next);
-        table.former(Commitments.class, 1, CommitmentsV1.class, CommitmentsV1::now)
-                .since(2, Commitments.class, CommitmentsV1::of);
-        table.former(Funded.class, 4, FundedV4.class, FundedV4::now).since(2, Funded.class, FundedV4::of);
-        table.former(Closed.class, 3, ClosedV3.class, ClosedV3::now).since(2, Closed.class, ClosedV3::of);
-        table.former(Event.FundingCreatedSent.class, 1, FundingCreatedSentV1.class, FundingCreatedSentV1::now)
-                .since(2, Event.FundingCreatedSent.class, FundingCreatedSentV1::of);
-        table.former(Event.FundingSignedSent.class, 1, FundingSignedSentV1.class, FundingSignedSentV1::now)
-                .since(2, Event.FundingSignedSent.class, FundingSignedSentV1::of);
-        table.former(Event.Restored.class, 1, RestoredV1.class, RestoredV1::now)
-                .since(2, Event.Restored.class, RestoredV1::of);
+        table.former(Commitments.class, 1, CommitmentsV1.class, CommitmentsV1::now);
+        table.former(Funded.class, 4, FundedV4.class, FundedV4::now);
+        table.former(Closed.class, 3, ClosedV3.class, ClosedV3::now);
+        table.former(Event.FundingCreatedSent.class, 1, FundingCreatedSentV1.class, FundingCreatedSentV1::now);
+        table.former(Event.FundingSignedSent.class, 1, FundingSignedSentV1.class, FundingSignedSentV1::now);
+        table.former(Event.Restored.class, 1, RestoredV1.class, RestoredV1::now);
     }
 }

@@ -1,6 +1,5 @@
 package lnhub.persistence.kryo;
 
-import java.util.stream.Stream;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.candidates.FormerFunding;
 import lnhub.protocol.channel.candidates.PendingSplice;
@@ -26,41 +25,41 @@ import lnhub.protocol.wire.TxRemoveInput;
 import lnhub.protocol.wire.TxRemoveOutput;
 import lnhub.protocol.wire.TxSignatures;
 
-/** 1000 to 1059: the messages, events and state of splicing. All of them came with cluster version 2. */
+/** 1000 to 1059: the messages, events and state of splicing. */
 final class SpliceRegistrations {
     private SpliceRegistrations() {
     }
 
     static void wire(KryoRegistry.Builder table) {
-        add(table, 1000, Stfu.class);
-        add(table, 1001, SpliceInit.class);
-        add(table, 1002, SpliceAck.class);
-        add(table, 1003, SpliceLocked.class);
-        add(table, 1004, StartBatch.class);
-        add(table, 1005, TxAddInput.class);
-        add(table, 1006, TxAddOutput.class);
-        add(table, 1007, TxRemoveInput.class);
-        add(table, 1008, TxRemoveOutput.class);
-        add(table, 1009, TxComplete.class);
-        add(table, 1010, TxSignatures.class);
-        add(table, 1011, TxInitRbf.class);
-        add(table, 1012, TxAckRbf.class);
-        add(table, 1013, TxAbort.class);
+        table.register(1000, Stfu.class, 1);
+        table.register(1001, SpliceInit.class, 1);
+        table.register(1002, SpliceAck.class, 1);
+        table.register(1003, SpliceLocked.class, 1);
+        table.register(1004, StartBatch.class, 1);
+        table.register(1005, TxAddInput.class, 1);
+        table.register(1006, TxAddOutput.class, 1);
+        table.register(1007, TxRemoveInput.class, 1);
+        table.register(1008, TxRemoveOutput.class, 1);
+        table.register(1009, TxComplete.class, 1);
+        table.register(1010, TxSignatures.class, 1);
+        table.register(1011, TxInitRbf.class, 1);
+        table.register(1012, TxAckRbf.class, 1);
+        table.register(1013, TxAbort.class, 1);
     }
 
     static void channel(KryoRegistry.Builder table) {
-        add(table, 1020, Funding.Spliced.class);
-        add(table, 1021, FundingSignatures.class);
-        add(table, 1022, TransactionOutput.class);
-        add(table, 1023, SharedTransaction.class);
-        add(table, 1024, SharedTransaction.Input.class);
-        add(table, 1025, SharedTransaction.Output.class);
-        add(table, 1026, SpliceAttempt.class);
-        add(table, 1027, PendingSplice.class);
-        add(table, 1028, PendingSplice.Confirmation.class);
-        add(table, 1029, FormerFunding.class);
-        add(table, 1030, Splices.class);
-        add(table, 1031, Splices.Receipt.class);
+        table.register(1020, Funding.Spliced.class, 1);
+        table.register(1021, FundingSignatures.class, 1);
+        table.register(1022, TransactionOutput.class, 1);
+        table.register(1023, SharedTransaction.class, 1);
+        table.register(1024, SharedTransaction.Input.class, 1);
+        table.register(1025, SharedTransaction.Output.class, 1);
+        table.register(1026, SpliceAttempt.class, 1);
+        table.register(1027, PendingSplice.class, 1);
+        table.register(1028, PendingSplice.Confirmation.class, 1);
+        table.register(1029, FormerFunding.class, 1);
+        table.register(1030, Splices.class, 1);
+        table.register(1031, Splices.Receipt.class, 1);
         table.enumeration(1032, Owner.class, owner -> switch (owner) {
             case LOCAL -> 1;
             case REMOTE -> 2;
@@ -72,24 +71,18 @@ final class SpliceRegistrations {
             case SIGNED -> 3;
             case COMPLETE -> 4;
         });
-        Stream.of(Owner.values()).forEach(owner -> table.since(2, owner));
-        Stream.of(SpliceAttempt.Stage.values()).forEach(stage -> table.since(2, stage));
-        add(table, 1040, Event.SpliceNegotiated.class);
-        add(table, 1041, Event.SpliceCommitmentSent.class);
-        add(table, 1042, Event.SpliceCommitmentsReceived.class);
-        add(table, 1043, Event.SpliceSignaturesSent.class);
-        add(table, 1044, Event.SpliceCompleted.class);
-        add(table, 1045, Event.SpliceAborted.class);
-        add(table, 1046, Event.SpliceConfirmed.class);
-        add(table, 1047, Event.SplicePlaced.class);
-        add(table, 1048, Event.SpliceUnconfirmed.class);
-        add(table, 1049, Event.SpliceLockSent.class);
-        add(table, 1050, Event.SpliceLockReceived.class);
-        add(table, 1051, Event.SpliceBuried.class);
-        add(table, 1052, Event.RevokedPruned.class);
-    }
-
-    private static void add(KryoRegistry.Builder table, int id, Class<? extends Record> type) {
-        table.register(id, type, 1).since(2, type);
+        table.register(1040, Event.SpliceNegotiated.class, 1);
+        table.register(1041, Event.SpliceCommitmentSent.class, 1);
+        table.register(1042, Event.SpliceCommitmentsReceived.class, 1);
+        table.register(1043, Event.SpliceSignaturesSent.class, 1);
+        table.register(1044, Event.SpliceCompleted.class, 1);
+        table.register(1045, Event.SpliceAborted.class, 1);
+        table.register(1046, Event.SpliceConfirmed.class, 1);
+        table.register(1047, Event.SplicePlaced.class, 1);
+        table.register(1048, Event.SpliceUnconfirmed.class, 1);
+        table.register(1049, Event.SpliceLockSent.class, 1);
+        table.register(1050, Event.SpliceLockReceived.class, 1);
+        table.register(1051, Event.SpliceBuried.class, 1);
+        table.register(1052, Event.RevokedPruned.class, 1);
     }
 }

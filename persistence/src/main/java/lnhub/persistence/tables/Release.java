@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record Release(int clusterVersion, List<String> migrations) {
     /** This build. */
-    public static final Release OWN = new Release(2, List.of("001-journal.sql", "002-hub.sql", "003-operator.sql",
+    public static final Release OWN = new Release(3, List.of("001-journal.sql", "002-hub.sql", "003-operator.sql",
             "004-epoch.sql", "005-revoked.sql", "006-wallet.sql", "007-process.sql", "008-fence.sql",
             "009-history.sql", "010-gap.sql", "011-macaroon.sql", "012-ledger.sql",
             "013-wallet-transactions.sql", "014-success.sql", "015-learned.sql", "016-deaf.sql",

@@ -1,0 +1,21 @@
+package lnhub.persistence.kryo;
+
+/**
+ * What the previous release can neither read nor follow, and so stays off until a cluster version is committed: see
+ * {@link ClusterVersion#allows(Capability)}. A constant and its checks are deleted once the previous release has it.
+ */
+public enum Capability {
+    // One constant a line, with a comment and a comma: NAME(3),
+    ;
+
+    private final int clusterVersion;
+
+    Capability(int clusterVersion) {
+        this.clusterVersion = clusterVersion;
+    }
+
+    /** The first cluster version that has it. */
+    public int clusterVersion() {
+        return clusterVersion;
+    }
+}
