@@ -55,7 +55,7 @@ public final class ChainClaims {
     /** By RIPEMD-160 of the payment hash, all that is known of them. */
     private final Map<Bytes, List<OutPoint>> revokedHtlcs = new HashMap<>();
     private final List<OutPoint> forgottenHtlcs = new ArrayList<>();
-    private int unexplained;
+    private final List<OutPoint> unexplained = new ArrayList<>();
 
     private ChainClaims(OnChain state, ChainFacts.Spend spend) {
         this.state = state;
@@ -145,7 +145,7 @@ public final class ChainClaims {
         claims.addAll(found.claims());
         found.htlcs().forEach((outPoint, hash) ->
                 revokedHtlcs.computeIfAbsent(hash, first -> new ArrayList<>()).add(outPoint));
-        unexplained = found.unexplained().size();
+        found.unexplained().forEach(index -> unexplained.add(transaction.outPoint(index)));
         created().forEach((outPoint, taken) -> penalty.secondStage(outPoint, output(taken), taken.height())
                 .ifPresent(claims::add));
         watchAll();
@@ -250,7 +250,7 @@ public final class ChainClaims {
     }
 
     /** Outputs of a revoked commitment that nothing of ours opens. */
-    int unexplained() {
+    List<OutPoint> unexplained() {
         return unexplained;
     }
 

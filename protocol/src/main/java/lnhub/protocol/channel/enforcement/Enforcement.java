@@ -176,10 +176,11 @@ public final class Enforcement {
         all.addAll(ChainClaims.liveHtlcs(state.funded().commitments()));
         all.removeIf(htlc -> !htlc.isIn(found.commitmentNumber()));
         record(new Event.RevokedHtlcsFound(all.stream().distinct().toList()));
-        int unexplained = ChainClaims.of(state, context.signer()).orElseThrow().unexplained();
+        int unexplained = ChainClaims.of(state, context.signer()).orElseThrow().unexplained().size();
         if (unexplained > 0) {
             draft.effect(new Effect.Alert(unexplained + " outputs of the revoked commitment "
-                    + found.commitmentNumber() + " are of HTLCs that we do not remember"));
+                    + found.commitmentNumber() + " are of HTLCs that we do not remember: they stay watched, and are"
+                    + " taken if the peer spends them"));
         }
         return advance();
     }

@@ -50,6 +50,9 @@ final class OnChainEnd {
                 && OfferedOutcomes.open(state).isEmpty() && !mayBeUnheard(state, claims, context)
                 && claims.all().stream().map(Claim::outPoint).allMatch(output -> worthless.contains(output)
                         || isBuried(state.facts().taken().get(output), depth, height))
+                // The peer can spend these only by a second stage, which we punish. It could outwait any time limit.
+                && claims.unexplained().stream()
+                        .allMatch(output -> isBuried(state.facts().taken().get(output), depth, height))
                 && (height >= spend.height() + 2 * LONGEST_WAIT || claims.forgottenHtlcs().stream()
                         .allMatch(output -> isBuried(state.facts().taken().get(output), depth, height)))
                 && claims.htlcs().values().stream().allMatch(htlc -> htlc.offeredByUs()
