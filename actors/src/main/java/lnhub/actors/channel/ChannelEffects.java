@@ -17,6 +17,7 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.tables.WakeTable;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
@@ -75,7 +76,9 @@ final class ChannelEffects {
         this.timers = timers;
         ActorRef<ChannelCommand> self = context.getSelf();
         this.onChain = new OnChainEffects(ref, services, command -> self.tell(new ChannelCommand.Tell(command)));
-        this.splices = new SpliceEffects(ref, services, command -> self.tell(new ChannelCommand.Tell(command)));
+        this.splices = new SpliceEffects(ref, services,
+                AkkaKryoSerializer.registry(context.getSystem()).clusterVersion(),
+                command -> self.tell(new ChannelCommand.Tell(command)));
     }
 
     /** See {@link lnhub.protocol.channel.Context}. */

@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Wallet;
+import lnhub.persistence.kryo.Capability;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
@@ -26,12 +28,14 @@ final class SpliceEffects {
 
     private final ChannelRef ref;
     private final ChannelServices services;
+    private final ClusterVersion clusterVersion;
     private final Consumer<Command> self;
 
     /** @param self tells the channel; any thread may call it */
-    SpliceEffects(ChannelRef ref, ChannelServices services, Consumer<Command> self) {
+    SpliceEffects(ChannelRef ref, ChannelServices services, ClusterVersion clusterVersion, Consumer<Command> self) {
         this.ref = ref;
         this.services = services;
+        this.clusterVersion = clusterVersion;
         this.self = self;
     }
 
@@ -42,6 +46,11 @@ final class SpliceEffects {
     void run(Effect.PrepareSplice prepare) {
         SharedTransaction splice = prepare.transaction();
         OutPoint candidate = splice.sharedOutPoint();
+        if (!clusterVersion.allows(Capability.USED_SPLICE_TXIDS)) {
+            self.accept(new Command.SpliceUnprepared(candidate.txid(),
+                    "no splice is signed during an upgrade: run hub cluster commit-version first"));
+            return;
+        }
         CompletionStage<Void> saved = services.tables().savedSplices().await(candidate).exceptionally(_ -> {
             throw new IllegalStateException("channel.backup could not be written in time");
         });
@@ -59,7 +68,7 @@ final class SpliceEffects {
 
     /**
      * We ask the peer for confirmed inputs: a force close cannot replace a splice that has unconfirmed ancestors. One
-     * at a time, so that a peer's 252 inputs do not hold up what claims ask of bitcoind.
+     * at a time, so that they do not hold up what claims ask of bitcoind.
      */
     private CompletionStage<Void> requireConfirmed(SharedTransaction splice) {
         CompletionStage<Void> all = CompletableFuture.completedStage(null);

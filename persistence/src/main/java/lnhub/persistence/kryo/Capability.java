@@ -6,6 +6,8 @@ package lnhub.persistence.kryo;
  */
 public enum Capability {
     // One constant a line, with a comment and a comma: NAME(3),
+    /** Storing the txids of signed splices, without which no splice is signed. */
+    USED_SPLICE_TXIDS(3),
     ;
 
     private final int clusterVersion;

@@ -1,5 +1,7 @@
 package lnhub.persistence.kryo;
 
+import java.util.List;
+import java.util.Optional;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.candidates.FormerFunding;
 import lnhub.protocol.channel.candidates.PendingSplice;
@@ -27,6 +29,19 @@ import lnhub.protocol.wire.TxSignatures;
 
 /** 1000 to 1059: the messages, events and state of splicing. */
 final class SpliceRegistrations {
+    private static final int USED_TXIDS = Capability.USED_SPLICE_TXIDS.clusterVersion();
+
+    private record SplicesV1(Optional<PendingSplice> pending, List<FormerFunding> former,
+            List<Splices.Receipt> receipts, long obsoleteBelow) {
+        static SplicesV1 of(Splices now) {
+            return new SplicesV1(now.pending(), now.former(), now.receipts(), now.obsoleteBelow());
+        }
+
+        Splices now() {
+            return new Splices(pending, former, receipts, obsoleteBelow, List.of());
+        }
+    }
+
     private SpliceRegistrations() {
     }
 
@@ -58,7 +73,9 @@ final class SpliceRegistrations {
         table.register(1027, PendingSplice.class, 1);
         table.register(1028, PendingSplice.Confirmation.class, 1);
         table.register(1029, FormerFunding.class, 1);
-        table.register(1030, Splices.class, 1);
+        table.register(1030, Splices.class, 2).former(Splices.class, 1, SplicesV1.class, SplicesV1::now)
+                .since(USED_TXIDS, Splices.class, SplicesV1::of);
+        table.register(1034, Splices.UsedTxid.class, 1).since(USED_TXIDS, Splices.UsedTxid.class);
         table.register(1031, Splices.Receipt.class, 1);
         table.enumeration(1032, Owner.class, owner -> switch (owner) {
             case LOCAL -> 1;
@@ -84,5 +101,6 @@ final class SpliceRegistrations {
         table.register(1050, Event.SpliceLockReceived.class, 1);
         table.register(1051, Event.SpliceBuried.class, 1);
         table.register(1052, Event.RevokedPruned.class, 1);
+        table.register(1053, Event.SpliceTxidUsed.class, 1).since(USED_TXIDS, Event.SpliceTxidUsed.class);
     }
 }

@@ -9,9 +9,12 @@ import java.util.Optional;
  * @param refusal how what the peer repeats was last refused, until updates are accepted
  * @param answer that the peer owes us, once that was noticed
  * @param lowerFee until when no lower fee rate is proposed again: the peer may have objected to the last one
+ * @param splices how many of the peer's splice proposals were accepted in the latest block that had any
  */
-public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Optional<Awaited> lowerFee) {
-    static final Patience NEW = new Patience(Optional.empty(), Optional.empty(), Optional.empty());
+public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Optional<Awaited> lowerFee,
+        BlockCount splices) {
+    static final Patience NEW = new Patience(Optional.empty(), Optional.empty(), Optional.empty(),
+            new BlockCount(0, 0));
     public static final String PEERS_ERROR = "the peer sent an error: ";
     private static final long DAY_MS = 24 * 3_600_000L;
 
@@ -69,11 +72,23 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
         }
     }
 
+    /** How often something has happened at one block height. */
+    public record BlockCount(int height, int count) {
+    }
+
+    public int splicesAcceptedAt(int height) {
+        return splices.height() == height ? splices.count() : 0;
+    }
+
+    public Patience acceptingSplice(int height) {
+        return new Patience(refusal, answer, lowerFee, new BlockCount(height, splicesAcceptedAt(height) + 1));
+    }
+
     Patience refusing(String reason, long steadyMs) {
         Refusal next = refusal.filter(last -> last.reason.equals(reason))
                 .map(last -> new Refusal(reason, last.times + 1, last.sinceMs, last.recent))
                 .orElse(new Refusal(reason, 1, steadyMs, true));
-        return new Patience(Optional.of(next), answer, lowerFee);
+        return new Patience(Optional.of(next), answer, lowerFee, splices);
     }
 
     public boolean hasLastedADay(long steadyMs) {
@@ -82,15 +97,15 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
 
     Patience overANewConnection() {
         return new Patience(refusal.map(last -> new Refusal(last.reason, last.times, last.sinceMs, false)), answer,
-                lowerFee);
+                lowerFee, splices);
     }
 
     public Patience accepting() {
-        return new Patience(Optional.empty(), answer, lowerFee);
+        return new Patience(Optional.empty(), answer, lowerFee, splices);
     }
 
     Patience awaiting(Optional<Awaited> next) {
-        return new Patience(refusal, next, lowerFee);
+        return new Patience(refusal, next, lowerFee, splices);
     }
 
     /** An error was the peer's answer to what we have said of a channel that ends. */
@@ -112,7 +127,7 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
 
     /** Until it is signed, a lower fee rate may be what ends the connection. */
     Patience loweringFee(long nowMs) {
-        return new Patience(refusal, answer, Optional.of(longer(lowerFee, nowMs)));
+        return new Patience(refusal, answer, Optional.of(longer(lowerFee, nowMs)), splices);
     }
 
     boolean isLoweringFee() {
@@ -120,7 +135,7 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
     }
 
     Patience withoutObjection() {
-        return new Patience(refusal, answer, Optional.empty());
+        return new Patience(refusal, answer, Optional.empty(), splices);
     }
 
     public boolean mayLowerFee(long nowMs) {

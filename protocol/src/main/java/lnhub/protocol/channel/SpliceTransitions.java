@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import lnhub.protocol.channel.candidates.FormerFunding;
 import lnhub.protocol.channel.candidates.PendingSplice;
 import lnhub.protocol.channel.candidates.SpliceAttempt;
+import lnhub.protocol.channel.candidates.Splices;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.commitment.FundingSignatures;
@@ -25,6 +26,7 @@ final class SpliceTransitions {
             case Event.SpliceNegotiated(SpliceAttempt attempt) -> negotiated(funded, attempt);
             case Event.SpliceCommitmentSent(List<Bytes> witnesses) ->
                     change(funded, splice -> splice.with(splice.latest().committed(witnesses)));
+            case Event.SpliceTxidUsed(Splices.UsedTxid txid) -> funded.with(funded.splices().with(txid));
             case Event.SpliceCommitmentsReceived(List<FundingSignatures> all) -> signed(funded, all);
             case Event.SpliceSignaturesSent() ->
                     change(funded, splice -> splice.with(splice.latest().at(SpliceAttempt.Stage.SIGNED)));

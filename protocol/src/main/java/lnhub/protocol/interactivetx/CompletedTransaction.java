@@ -9,11 +9,17 @@ import lnhub.protocol.transactions.UnsignedTransaction;
 final class CompletedTransaction {
     /** Of inputs, and of outputs: the counts then take one byte each. */
     private static final int MAX_COUNT = 252;
+    /** Of the peer's own, as in Eclair: a force close has to outbid the splice, or pay for it as its parent. */
+    private static final int MAX_PEER_COUNT = 10;
 
     private CompletedTransaction() {
     }
 
     static void check(SharedTransaction transaction, TxTerms terms) {
+        NegotiationFailure.check(transaction.inputsOf(Owner.REMOTE).size() <= MAX_PEER_COUNT,
+                "a peer may add at most " + MAX_PEER_COUNT + " inputs");
+        NegotiationFailure.check(transaction.outputsOf(Owner.REMOTE).size() <= MAX_PEER_COUNT,
+                "a peer may add at most " + MAX_PEER_COUNT + " outputs");
         NegotiationFailure.check(transaction.inputs().size() <= MAX_COUNT, "more than " + MAX_COUNT + " inputs");
         NegotiationFailure.check(transaction.outputs().size() <= MAX_COUNT, "more than " + MAX_COUNT + " outputs");
         NegotiationFailure.check(transaction.inputsOf(Owner.SHARED).size() == 1, "the funding input is missing");

@@ -40,6 +40,9 @@ public record TxNegotiation(TxTerms terms, SortedMap<Long, SharedTransaction.Inp
     private static final int MAX_MESSAGES = 4_096;
     /** The highest that signals replaceability (BIP 125). */
     private static final long SEQUENCE = 0xFFFFFFFDL;
+    /** The parts of a sequence number, by BIP 68. */
+    private static final long RELATIVE_LOCK_DISABLED = 1L << 31;
+    private static final long RELATIVE_LOCK_VALUE = 0xFFFF;
 
     /**
      * What follows a message.
@@ -137,6 +140,9 @@ public record TxNegotiation(TxTerms terms, SortedMap<Long, SharedTransaction.Inp
 
     private SharedTransaction.Input input(TxAddInput add, Owner sender) {
         NegotiationFailure.check(add.sequence() <= SEQUENCE, "an input does not signal replaceability");
+        // It would keep the splice, and every commitment on it, out of blocks for up to 65,535 blocks.
+        NegotiationFailure.check((add.sequence() & RELATIVE_LOCK_DISABLED) != 0
+                || (add.sequence() & RELATIVE_LOCK_VALUE) == 0, "an input has a relative lock time");
         SharedTransaction.Input input = add.prevTx().isEmpty() ? sharedInput(add, sender) : ownInput(add, sender);
         NegotiationFailure.check(inputs.values().stream().noneMatch(known -> known.outPoint().equals(input.outPoint())),
                 "an input was added twice");

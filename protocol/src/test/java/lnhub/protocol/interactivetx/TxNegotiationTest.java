@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the initiator may send, as its peer judges it (BOLT 2, "Interactive Transaction Construction"). */
 class TxNegotiationTest {
@@ -80,6 +81,9 @@ class TxNegotiationTest {
                 row("is not in the transaction", new TxRemoveInput(ID, 4, TlvStream.EMPTY)),
                 row("is not in the transaction", coin, new TxRemoveOutput(ID, 4, TlvStream.EMPTY)),
                 row("replaceability", Records.with(coin, "sequence", SEQUENCE + 1)),
+                row("relative lock time", Records.with(coin, "sequence", 1L)),
+                row("relative lock time", Records.with(coin, "sequence", 1L << 22 | 0xFFFF)),
+                row("relative lock time", Records.with(SHARED_INPUT, "sequence", 144L)),
                 row("added twice", coin, input(6, 1, P2WPKH)),
                 row("added twice", SHARED_INPUT, Records.with(SHARED_INPUT, "serialId", 4L)),
                 row("prevtx: malformed", Records.with(coin, "prevTx", Bytes.fromHex("0200"))),
@@ -99,8 +103,8 @@ class TxNegotiationTest {
                         Records.with(SHARED_OUTPUT, "serialId", 4L), COMPLETE),
                 row("pays a fee of 500 sat", SHARED_INPUT, SHARED_OUTPUT, output(4, 9_500, P2WPKH), COMPLETE),
                 row("pays a fee of -10000 sat", SHARED_INPUT, SHARED_OUTPUT, output(4, 20_000, P2WPKH), COMPLETE),
-                many("more than 252 inputs", 252, i -> Stream.of(input(2L * i, i, P2WPKH))),
-                many("more than 252 outputs", 252, i -> Stream.of(output(2L * i, 400, P2WPKH))),
+                many("at most 10 inputs", 11, i -> Stream.of(input(2L * i, i, P2WPKH))),
+                many("at most 10 outputs", 11, i -> Stream.of(output(2L * i, 400, P2WPKH))),
                 many("4096 inputs or outputs", 4_095,
                         _ -> Stream.of(coin, new TxRemoveInput(ID, 4, TlvStream.EMPTY))),
                 many("4096 inputs or outputs", 4_095,
@@ -112,6 +116,16 @@ class TxNegotiationTest {
     void aBrokenRuleFailsTheNegotiation(String failure, List<TxConstructionMessage> messages) {
         assertThatThrownBy(() -> receive(messages)).isInstanceOf(NegotiationFailure.class)
                 .hasMessageContaining(failure);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1L << 22, 1L << 31 | 144, SEQUENCE})
+    void tenInputsWithoutARelativeLockTimeAndTenOutputsAreAccepted(long sequence) {
+        Stream<TxConstructionMessage> own = IntStream.rangeClosed(1, 10).boxed().flatMap(i -> Stream.of(
+                Records.with(input(4L * i, i, P2WPKH), "sequence", sequence), output(4L * i + 2, 400, P2WPKH)));
+
+        assertThat(receive(Stream.concat(own, Stream.of(SHARED_INPUT, SHARED_OUTPUT, COMPLETE)).toList()).result())
+                .isPresent();
     }
 
     @Test

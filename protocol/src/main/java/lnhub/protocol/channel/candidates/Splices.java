@@ -3,6 +3,9 @@ package lnhub.protocol.channel.candidates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
@@ -14,10 +17,11 @@ import lnhub.protocol.units.Bytes32;
  * @param receipts of the operator's latest named requests
  * @param obsoleteBelow revoked HTLCs whose last commitment has a lower number are to be deleted once the channel's
  *     funding is buried; 0 when none are
+ * @param used every candidate since the last lock for which we have sent commitment_signed, aborted ones included
  */
 public record Splices(Optional<PendingSplice> pending, List<FormerFunding> former, List<Receipt> receipts,
-        long obsoleteBelow) {
-    public static final Splices NONE = new Splices(Optional.empty(), List.of(), List.of(), 0);
+        long obsoleteBelow, List<UsedTxid> used) {
+    public static final Splices NONE = new Splices(Optional.empty(), List.of(), List.of(), 0, List.of());
     /** The output that opened the channel, and the latest ones. */
     private static final int MAX_FORMER = 16;
     private static final int MAX_RECEIPTS = 32;
@@ -28,6 +32,27 @@ public record Splices(Optional<PendingSplice> pending, List<FormerFunding> forme
             return new Receipt(attempt.request(), attempt.funding().outPoint(), attempt.funding().capacitySat(),
                     attempt.feeSat());
         }
+    }
+
+    /**
+     * A peer keeps our signature of its commitment after a tx_abort. If it could negotiate that txid again, it would
+     * hold a revoked commitment whose HTLCs we have deleted, or two different commitments with one number.
+     */
+    public record UsedTxid(Bytes32 txid, long lockTime) {
+    }
+
+    public boolean hasUsed(Bytes32 txid) {
+        return used.stream().anyMatch(known -> known.txid().equals(txid));
+    }
+
+    /** The latest lock time up to this height that no used txid has, so that a repeated request gets a new txid. */
+    public long unusedLockTime(int height) {
+        Set<Long> taken = used.stream().map(UsedTxid::lockTime).collect(Collectors.toSet());
+        long lockTime = height;
+        while (lockTime > 0 && taken.contains(lockTime)) {
+            lockTime--;
+        }
+        return lockTime;
     }
 
     /** The pending splice until both sides have locked a candidate. */
@@ -62,17 +87,24 @@ public record Splices(Optional<PendingSplice> pending, List<FormerFunding> forme
     }
 
     public Splices with(Optional<PendingSplice> splice) {
-        return new Splices(splice, former, receipts, obsoleteBelow);
+        return new Splices(splice, former, receipts, obsoleteBelow, used);
     }
 
+    public Splices with(UsedTxid txid) {
+        return new Splices(pending, former, receipts, obsoleteBelow,
+                Stream.concat(used.stream(), Stream.of(txid)).toList());
+    }
+
+    /** After the lock. Later splices spend the new funding output, so none of them can have a used txid. */
     public Splices replacing(FormerFunding old, long firstNumber) {
-        return new Splices(pending, appended(former, old, MAX_FORMER, 1), receipts, firstNumber);
+        return new Splices(pending, appended(former, old, MAX_FORMER, 1), receipts, firstNumber, List.of());
     }
 
     /** @param done as it was before it became complete */
     public Splices receipted(SpliceAttempt done) {
         return done.request().equals(Bytes32.ZEROES) || done.stage() == SpliceAttempt.Stage.COMPLETE ? this
-                : new Splices(pending, former, appended(receipts, Receipt.of(done), MAX_RECEIPTS, 0), obsoleteBelow);
+                : new Splices(pending, former, appended(receipts, Receipt.of(done), MAX_RECEIPTS, 0), obsoleteBelow,
+                        used);
     }
 
     /** To be shown only: without what a peer can make large. */
@@ -83,7 +115,7 @@ public record Splices(Optional<PendingSplice> pending, List<FormerFunding> forme
     }
 
     public Splices pruned() {
-        return new Splices(pending, former, receipts, 0);
+        return new Splices(pending, former, receipts, 0, used);
     }
 
     /** @param dropped the index that gives way when the list is full */

@@ -43,6 +43,8 @@ import lnhub.protocol.wire.TxInitRbf;
 record SpliceNegotiation(Normal state, Context context) {
     /** The peer may have a block or two more than we do. A later lock time would only keep the splice pending. */
     private static final int LOCK_TIME_AHEAD = 2;
+    /** Each proposal that we accept costs journal writes, lookups in bitcoind and a new channel.backup. */
+    private static final int MAX_PROPOSALS_PER_BLOCK = 5;
 
     private Funded funded() {
         return state.funded();
@@ -88,7 +90,8 @@ record SpliceNegotiation(Normal state, Context context) {
                 Contribution ours = request.contribution();
                 NegotiationFailure.check(!SpliceRules.overdraws(funded().commitments(), true, ours.sat()),
                         "the splice takes " + -ours.sat() + " sat with its fee: more than our balance and reserve");
-                TxTerms terms = terms(true, request.feeratePerKw(), 0, remoteKey(), ours.sat(), 0);
+                TxTerms terms = terms(true, request.feeratePerKw(),
+                        funded().splices().unusedLockTime(context.blockHeight()), remoteKey(), ours.sat(), 0);
                 TxNegotiation.Turn turn = TxNegotiation.begin(terms, ours).open();
                 while (turn.result().isEmpty()) {
                     turn = turn.next().receive(new TxComplete(channelId(), TlvStream.EMPTY));
@@ -108,7 +111,7 @@ record SpliceNegotiation(Normal state, Context context) {
             return SpliceAbort.send(state, link, "the splice is withdrawn", refusal.get());
         }
         long sat = request.contribution().sat();
-        int lockTime = context.blockHeight();
+        long lockTime = funded().splices().unusedLockTime(context.blockHeight());
         // The funding key stays: it is derived from the channel's name alone, which is what a backup relies on.
         return Decision.of(link.at(new SpliceStep.Proposed(request, lockTime)), new Effect.Send(request.replaces()
                 ? new TxInitRbf(channelId(), lockTime, request.feeratePerKw(), SpliceTlvs.ofReplacement(sat))
@@ -177,7 +180,10 @@ record SpliceNegotiation(Normal state, Context context) {
         });
         NegotiationFailure.check(terms.lockTime() <= context.blockHeight() + LOCK_TIME_AHEAD,
                 "locktime " + terms.lockTime() + " is ahead of block " + context.blockHeight());
-        return Decision.of(link.at(new SpliceStep.Building(TxNegotiation.begin(terms, Contribution.NONE), remoteKey,
+        NegotiationFailure.check(link.patience().splicesAcceptedAt(context.blockHeight()) < MAX_PROPOSALS_PER_BLOCK,
+                "more than " + MAX_PROPOSALS_PER_BLOCK + " splices were proposed in this block: wait for the next");
+        Link counted = link.with(link.patience().acceptingSplice(context.blockHeight()));
+        return Decision.of(counted.at(new SpliceStep.Building(TxNegotiation.begin(terms, Contribution.NONE), remoteKey,
                 Optional.empty())), new Effect.Send(ack));
     }
 
@@ -228,6 +234,8 @@ record SpliceNegotiation(Normal state, Context context) {
             NegotiationFailure.check(splice.confirmed().isEmpty(), "the splice has confirmed");
             NegotiationFailure.check(splice.attempt(candidate.txid()).isEmpty(), "the replacement changes nothing");
         });
+        NegotiationFailure.check(!funded().splices().hasUsed(candidate.txid()), "a commitment was already signed for "
+                + candidate.txid().reversed() + ": use another locktime");
         SpliceRules.check(state, link, terms, transaction, candidate, context);
         return new SpliceAttempt(candidate, SpliceAttempt.Stage.NEGOTIATED, terms.initiator(),
                 signsFirst(transaction, terms.initiator()), terms.feeratePerKw(), transaction.feeSat(), request,

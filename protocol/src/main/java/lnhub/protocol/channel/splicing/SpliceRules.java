@@ -21,6 +21,7 @@ import lnhub.protocol.interactivetx.NegotiationFailure;
 import lnhub.protocol.interactivetx.Owner;
 import lnhub.protocol.interactivetx.SharedTransaction;
 import lnhub.protocol.interactivetx.TxTerms;
+import lnhub.protocol.transactions.Truc;
 
 /** Which splices we propose and accept. Each method names the cause of a refusal, for the operator and the peer. */
 public final class SpliceRules {
@@ -31,6 +32,9 @@ public final class SpliceRules {
     private static final int INCREMENT_PER_KW = 250;
     /** Without option_support_large_channel. */
     private static final long MAX_SMALL_CAPACITY_SAT = (1 << 24) - 1;
+    private static final String NO_CHILD_COMMITMENT = "its commitment cannot spend an unconfirmed splice";
+    /** No used txid is evicted, so the peer's proposals are refused instead. A splice of ours that locks frees all. */
+    private static final int MAX_USED_TXIDS = 100;
 
     private SpliceRules() {
     }
@@ -45,11 +49,23 @@ public final class SpliceRules {
         Optional<PendingSplice> pending = funded.splices().unlocked();
         return refuse(!funded.params().format().allowsCpfp(),
                         "only channels with anchors are spliced: without, a force close could not outbid the splice")
+                .or(() -> refuse(!byUs && cannotFollowUnconfirmed(funded),
+                        "a zero-fee channel accepts no splice from the peer: " + NO_CHILD_COMMITMENT))
+                .or(() -> refuse(!byUs && funded.splices().used().size() >= MAX_USED_TXIDS,
+                        MAX_USED_TXIDS + " splices were signed and none was locked: no more are accepted"))
                 .or(() -> refuse(funded.shortChannelId().isEmpty(), "the channel's funding is not confirmed yet"))
                 .or(() -> refuse(funded.isShuttingDown(), "the channel is closing"))
                 .or(() -> replaces ? pending.map(splice -> irreplaceable(funded, splice, byUs))
                                 .orElse(Optional.of("no splice is pending"))
                         : refuse(pending.isPresent(), "a splice is pending: the next must wait until it is locked"));
+    }
+
+    /**
+     * BIP 431: a version 3 commitment cannot spend an unconfirmed version 2 splice. So a force close has to replace
+     * the splice, which a peer with an output in it could prevent by attaching descendants.
+     */
+    private static boolean cannotFollowUnconfirmed(Funded funded) {
+        return funded.params().format().transactionVersion() == Truc.VERSION;
     }
 
     private static Optional<String> irreplaceable(Funded funded, PendingSplice splice, boolean byUs) {
@@ -88,6 +104,9 @@ public final class SpliceRules {
     /** @throws NegotiationFailure if we do not want the channel that this transaction would make */
     static void check(Normal state, Link link, TxTerms terms, SharedTransaction transaction, Funding candidate,
             Context context) {
+        NegotiationFailure.check(!terms.initiator() || !cannotFollowUnconfirmed(state.funded())
+                        || transaction.outputsOf(Owner.REMOTE).isEmpty(),
+                "the peer may add no output to our splice of a zero-fee channel: " + NO_CHILD_COMMITMENT);
         Commitments spliced = state.funded().commitments().on(candidate);
         // BOLT 2, "The tx_complete Message": a side may stay below its reserve unless it takes something out.
         if (terms.localSat() < 0 || !transaction.outputsOf(Owner.LOCAL).isEmpty()) {

@@ -13,6 +13,7 @@ import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.SpliceStep;
 import lnhub.protocol.channel.candidates.SpliceAttempt;
+import lnhub.protocol.channel.candidates.Splices;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.FundingSignatures;
@@ -37,6 +38,9 @@ import lnhub.protocol.wire.TxSignatures;
  * peer's signature of our commitment on the new output is recorded, and the backup has that output.
  */
 record SpliceSigning(Normal state, SpliceAttempt attempt, Context context) {
+    /** Of the agreed feerate. Weights are estimates until the transaction is signed. */
+    private static final int LEAST_FEERATE_PERCENT = 95;
+
     /** Of the candidate whose signatures are being exchanged, if there is one. */
     static Optional<SpliceSigning> of(Normal state, Context context) {
         return state.funded().splices().incomplete().map(attempt -> new SpliceSigning(state, attempt, context));
@@ -62,8 +66,10 @@ record SpliceSigning(Normal state, SpliceAttempt attempt, Context context) {
 
     /** Nothing can fail on our side from here on, so the peer never signs a splice that we then have to abort. */
     Decision prepared(List<Bytes> witnesses, Link link) {
-        return thenSignIfFirst(Decision.recorded(link, new Event.SpliceCommitmentSent(witnesses),
-                new Effect.SendBinding(commitment())));
+        DecisionDraft draft = new DecisionDraft(link);
+        draft.event(new Event.SpliceTxidUsed(new Splices.UsedTxid(attempt.txid(), transaction().lockTime())));
+        draft.bind(new Event.SpliceCommitmentSent(witnesses), new Effect.SendBinding(commitment()));
+        return thenSignIfFirst(draft.decision());
     }
 
     CommitmentSigned commitment() {
@@ -125,9 +131,23 @@ record SpliceSigning(Normal state, SpliceAttempt attempt, Context context) {
                 Owner.REMOTE, message.witnesses()));
         DecisionDraft draft = new DecisionDraft(link.at(new SpliceStep.Over()));
         draft.bind(new Event.SpliceCompleted(signed), new Effect.PublishTx(signed));
+        feerateShortfall(signed).ifPresent(draft::effect);
         if (attempt.initiator()) {
             draft.effect(new Effect.Answer(new Effect.Outcome.FundingPublished(attempt.funding().outPoint())));
         }
         return (attempt.isSigned() ? Decision.none(link) : sign(link)).and(draft.decision());
+    }
+
+    /**
+     * The peer's witnesses may be heavier than it has paid for. The candidate stays: the peer can publish it with
+     * lighter ones, and a force close does not depend on it.
+     */
+    private Optional<Effect.Alert> feerateShortfall(Bytes signed) {
+        long weight = 3L * transaction().unsigned().encode().length() + signed.length();
+        long paidPerKw = attempt.feeSat() * 1000 / weight;
+        return paidPerKw * 100 >= (long) attempt.feeratePerKw() * LEAST_FEERATE_PERCENT ? Optional.empty()
+                : Optional.of(new Effect.Alert("splice " + attempt.txid().reversed() + " pays " + paidPerKw
+                        + " sat/kw with the peer's witnesses, not the agreed " + attempt.feeratePerKw()
+                        + " sat/kw: it may not confirm"));
     }
 }

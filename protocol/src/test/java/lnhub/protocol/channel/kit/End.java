@@ -12,9 +12,11 @@ import lnhub.protocol.channel.Debts;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Update;
@@ -22,6 +24,7 @@ import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.forwarding.CrossedUpdates;
 import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.sweep.SweepPlanner;
+import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ErrorMessage;
@@ -29,6 +32,8 @@ import lnhub.protocol.wire.MalformedMessage;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.MessageCodec;
 import lnhub.protocol.wire.OpenChannel;
+import lnhub.protocol.wire.SpliceInit;
+import lnhub.protocol.wire.TxInitRbf;
 import lnhub.protocol.wire.Warning;
 
 /** One end of a channel under test: an entity, what it has put on the wire, and what else it wanted done. */
@@ -47,6 +52,8 @@ public final class End {
     public final List<Message> sent = new ArrayList<>();
     /** What its operator asks of a channel that the peer opens. */
     public FundeeTerms terms = FundeeTerms.AS_ALWAYS;
+    /** As Eclair does. A hub refuses them, so its own splices of such channels need another peer to be tested. */
+    public boolean acceptsZeroFeeSplices;
     public boolean signRequested;
     public boolean wantsDisconnect;
     /** Up to which of our commitments bitcoin's interpreter has looked. */
@@ -74,7 +81,10 @@ public final class End {
 
     /** Decides, persists, runs the effects. */
     public Decision tell(Command command) {
-        Decision decision = entity.decide(command);
+        return carryOut(entity.decide(command));
+    }
+
+    private Decision carryOut(Decision decision) {
         if (!entity.commit(decision)) {
             throw new IllegalStateException("fenced");
         }
@@ -104,11 +114,24 @@ public final class End {
     public void receive(Message message) {
         switch (message) {
             case OpenChannel open -> tell(new Command.Accept(ref, peer.id, open, node.closeScript(ref), terms));
+            case SpliceInit init when acceptsZeroFeeSplices -> receiveAsAnchorChannel(init);
+            case TxInitRbf init when acceptsZeroFeeSplices -> receiveAsAnchorChannel(init);
             case ChannelMessage channel -> tell(new Command.FromPeer(channel));
             case ErrorMessage error -> tell(new Command.PeerError(new String(error.data().toArray())));
             case Warning warning -> tell(new Command.PeerWarning(new String(warning.data().toArray())));
             default -> { }
         }
+    }
+
+    private void receiveAsAnchorChannel(ChannelMessage proposal) {
+        ChannelState real = entity.state;
+        if (real instanceof Normal(Funded funded) && funded.params().format() == CommitmentFormat.ZERO_FEE) {
+            entity.state = new Normal(funded.with(Records.with(funded.commitments(), "params",
+                    Records.with(funded.params(), "format", CommitmentFormat.ANCHORS))));
+        }
+        Decision decision = entity.decide(new Command.FromPeer(proposal));
+        entity.state = real;
+        carryOut(decision);
     }
 
     public static Message decode(byte[] bytes) {

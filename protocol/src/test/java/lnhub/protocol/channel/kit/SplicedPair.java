@@ -75,6 +75,7 @@ public final class SplicedPair {
             chain.payee = deliver -> pair.hold ? Optional.empty()
                     : pair.preimage(deliver.paymentHash()).map(Settlement.Fulfilled::new);
             chain.listener = this::hear;
+            end.acceptsZeroFeeSplices = true;
             chain.tell(new Command.PayDebts());
         }
 
@@ -142,8 +143,7 @@ public final class SplicedPair {
             SpliceAttempt latest = funded().splices().attempts().getLast();
             int feeratePerKw = SpliceRules.leastReplacementPerKw(latest) + 50;
             ask(true, feeratePerKw, SplicePlan.replacing(funded(), latest.walletInputs().stream()
-                    .map(coin -> new Contribution.WalletInput(prevTxs.get(coin.txid()), coin.index())).toList(),
-                    feeratePerKw));
+                    .map(SplicedPair.this::walletInput).toList(), feeratePerKw));
         }
 
         public void ask(boolean replaces, int feeratePerKw, Contribution contribution) {
@@ -183,6 +183,10 @@ public final class SplicedPair {
         this.fundings.add(pair.funding);
         this.alice = new Side(chain.alice);
         this.bob = new Side(chain.bob);
+    }
+
+    Contribution.WalletInput walletInput(OutPoint utxo) {
+        return new Contribution.WalletInput(prevTxs.get(utxo.txid()), utxo.index());
     }
 
     public Ledgerbook book() {

@@ -11,9 +11,13 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Funded;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.RevokedQueue;
 import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Ledgerbook;
+import lnhub.protocol.channel.kit.Records;
 import lnhub.protocol.channel.kit.Rogue;
 import lnhub.protocol.channel.kit.SplicedPair;
 import lnhub.protocol.claims.ChainTransaction;
@@ -31,6 +35,7 @@ final class SpliceEnding {
     private final Schedule schedule;
     private final Ledgerbook book;
     private final Map<SplicedPair.Side, Long> beganSat = new HashMap<>();
+    private int cheaterWaitsBlocks;
 
     SpliceEnding(SpliceSimulation simulation) {
         this.simulation = simulation;
@@ -132,6 +137,9 @@ final class SpliceEnding {
             return;
         }
         Breach breach = first.get();
+        if (schedule.percent(25)) {
+            loseRevokedHtlcs(victim);
+        }
         if (schedule.percent(30)) {
             victim.chain.asleepUntil = Integer.MAX_VALUE;
             channel.chain.mine(2);
@@ -146,6 +154,16 @@ final class SpliceEnding {
             }
         }
         punish(victim, breach);
+    }
+
+    /** As after a restore of its table: the HTLC outputs of the breach can be punished only at their second stage. */
+    private void loseRevokedHtlcs(SplicedPair.Side victim) {
+        schedule.trace(() -> victim.end.node + " loses its revoked HTLCs");
+        Funded funded = victim.funded();
+        victim.chain.revoked.clear();
+        victim.end.entity.state = ((Live) victim.end.state()).with(funded.with(Records.with(funded.debts(), "revoked",
+                new RevokedQueue(funded.debts().revoked().stored(), List.of()))));
+        cheaterWaitsBlocks = 30;
     }
 
     /** On the funding that the chain has, or on a candidate in the same block. */
@@ -186,6 +204,11 @@ final class SpliceEnding {
     private void punish(SplicedPair.Side victim, Breach breach) {
         Ledgerbook.Mined mined = book.spends(Set.of(breach.funding())).get(breach.funding());
         assertThat(mined.raw()).isEqualTo(breach.kept().transaction());
+        channel.chain.mine(cheaterWaitsBlocks);
+        if (victim.chain.alerts.stream().anyMatch(alert -> alert.contains("do not remember"))) {
+            assertThat(cheaterWaitsBlocks).as("unexplained outputs without a loss of records").isPositive();
+            simulation.seen.add("breach with unexplained outputs");
+        }
         breach.rogue().earnOnce(channel.ledger, book);
         for (int block = 0; block < MOST_BLOCKS && !(victim.end.state() instanceof Closed); block++) {
             breach.rogue().claims(breach.kept(), mined.height(), channel.ledger.height(), book,

@@ -51,7 +51,43 @@ enum SpliceFault {
                 }
             });
         }
+    },
+    /** It forgets the txid of a splice that the peer has begun and aborted: the burial then deletes too much. */
+    FORGETS_THE_PEERS_ABORTED_SPLICE {
+        @Override
+        void steps(SplicedPair.Side side) {
+            forgetTxidIf(side, false);
+        }
+    },
+    /** It forgets the txid of its own splice, which the peer has aborted and then proposes at its own cost. */
+    FORGETS_ITS_OWN_ABORTED_SPLICE {
+        @Override
+        void steps(SplicedPair.Side side) {
+            forgetTxidIf(side, true);
+        }
+    },
+    /** It stops watching a revoked commitment that has outputs which it cannot explain. */
+    GIVES_UP_UNEXPLAINED_OUTPUTS {
+        @Override
+        void plant(SplicedPair.Side side) {
+            side.chain.listener = side.chain.listener.andThen(effect -> {
+                if (effect instanceof Effect.Alert(String text) && text.contains("do not remember")) {
+                    side.chain.fault = ChainFault.DEAF_TO_SECOND_STAGES;
+                }
+            });
+        }
     };
+
+    private static void forgetTxidIf(SplicedPair.Side side, boolean initiator) {
+        Funded funded = side.funded();
+        funded.splices().incomplete().filter(attempt -> attempt.initiator() == initiator).ifPresent(attempt ->
+                side.end.entity.state = ((Live) side.end.state()).with(Records.with(funded, "splices",
+                        Records.with(funded.splices(), "used", funded.splices().used().stream()
+                                .filter(used -> !used.txid().equals(attempt.txid())).toList()))));
+    }
+
+    void steps(SplicedPair.Side side) {
+    }
 
     void plant(SplicedPair.Side side) {
     }

@@ -9,11 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
+import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Rogue;
 import lnhub.protocol.channel.kit.SplicedPair;
@@ -39,11 +42,21 @@ final class SpliceInvariants {
     private final Set<Signature> verified = new HashSet<>();
     private final Map<SplicedPair.Side, Set<Bytes32>> signed = new HashMap<>();
 
+    private final Map<Numbered, Bytes32> txids = new HashMap<>();
+
+    private record Numbered(SplicedPair.Side holder, OutPoint funding, long number) {
+    }
+
     SpliceInvariants(SplicedPair channel) {
         this.channel = channel;
         for (SplicedPair.Side side : channel.sides()) {
             commitments.put(side, new HashMap<>());
             signed.put(side, new HashSet<>());
+            side.chain.listener = side.chain.listener.andThen(effect -> {
+                if (effect instanceof Effect.PruneRevoked(long below)) {
+                    checkPruning(side, below);
+                }
+            });
         }
         check();
     }
@@ -77,10 +90,21 @@ final class SpliceInvariants {
             if (verified.add(funding.signature())) {
                 Commitments there = funded.commitments().on(funding);
                 TransactionCheck.current(there, side.end.node.keys(side.end.ref), channel.pair::preimage);
+                Bytes32 txid = CommitmentTransactions.local(there, side.end.node.signer(side.end.ref),
+                        there.localNumber(), View.LOCAL).txid();
+                assertThat(txids.computeIfAbsent(new Numbered(side, funding.outPoint(), there.localNumber()),
+                        _ -> txid)).as("the one commitment of a number on a funding").isEqualTo(txid);
                 commitments.get(side).computeIfAbsent(funding.outPoint(), _ -> new Rogue(side.end.node, side.end.ref))
                         .keep(side.end.ref, new Normal(funded.with(there)));
             }
         }
+    }
+
+    /** The peer holds no commitment on our funding output from before the HTLCs that we keep. */
+    private void checkPruning(SplicedPair.Side side, long below) {
+        commitments(channel.peerOf(side), side.funded().funding().outPoint()).ifPresent(peer ->
+                assertThat(peer.kept()).as("revoked commitments whose HTLCs are deleted").noneMatch(kept ->
+                        kept.number() < below && !kept.commitment().htlcTransactions().isEmpty()));
     }
 
     /** Whatever we have signed that spends the output we run on, the journal has our commitment on it. */

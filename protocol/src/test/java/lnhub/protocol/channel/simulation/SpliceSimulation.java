@@ -1,5 +1,7 @@
 package lnhub.protocol.channel.simulation;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +20,7 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Onions;
+import lnhub.protocol.channel.kit.SpliceCheater;
 import lnhub.protocol.channel.kit.SplicedPair;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.limits.ChannelPolicy;
@@ -27,10 +30,12 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Message;
+import lnhub.protocol.wire.TxAbort;
 
 /**
  * One channel whose ends pay each other and splice both ways, with a disconnection, a crash or a reorganisation
- * between any two steps. {@link SpliceEnding} then closes it and counts the money.
+ * between any two steps. In some runs one end aborts splices that the other has signed, and proposes them again.
+ * {@link SpliceEnding} then closes the channel and counts the money.
  */
 final class SpliceSimulation {
     private static final int MOST_STEPS = 600;
@@ -49,6 +54,8 @@ final class SpliceSimulation {
     private final List<Runnable> held = new ArrayList<>();
     private final int troublePercent;
     private final int minersPassPercent;
+    private final Optional<SplicedPair.Side> aborter;
+    private final List<SpliceCheater> aborted = new ArrayList<>();
     private boolean connected = true;
     private boolean holds = true;
     /** Up to this height blocks are mined again that a deep reorganisation has removed. */
@@ -67,6 +74,7 @@ final class SpliceSimulation {
         this.invariants = new SpliceInvariants(channel);
         this.troublePercent = (int) schedule.pick(1, 3, 8);
         this.minersPassPercent = (int) schedule.pick(20, 60, 90);
+        this.aborter = Optional.of(schedule.pick(channel.sides())).filter(_ -> schedule.percent(40));
         for (SplicedPair.Side side : channel.sides()) {
             side.chain.payee = deliver -> receive(side, deliver);
             fault.plant(side);
@@ -81,6 +89,7 @@ final class SpliceSimulation {
             schedule.nextStep();
             step(schedule.pick(channel.sides()));
             channel.sides().forEach(side -> side.chain.react());
+            channel.sides().forEach(fault::steps);
             invariants.check();
         }
         ending.run();
@@ -108,7 +117,10 @@ final class SpliceSimulation {
 
     /** Something that this side has under way goes one step further. */
     private boolean advance(SplicedPair.Side side) {
-        if (side.preparing.isPresent() && schedule.percent(60)) {
+        if (isAborter(side) && SpliceCheater.canAbort(side)) {
+            schedule.trace(() -> side.end.node + " keeps the signature and aborts");
+            aborted.add(SpliceCheater.abort(channel, side));
+        } else if (side.preparing.isPresent() && schedule.percent(isAborter(side) ? 10 : 60)) {
             prepare(side);
         } else if (side.end.signRequested && (side.end.wire.isEmpty() || schedule.percent(40))) {
             schedule.trace(() -> side.end.node + " signs");
@@ -121,8 +133,25 @@ final class SpliceSimulation {
         return true;
     }
 
-    private void deliver(SplicedPair.Side from) {
+    /** It lets the splices that it repeats go through. */
+    private boolean isAborter(SplicedPair.Side side) {
+        return aborter.equals(Optional.of(side)) && side.preparing.filter(splice -> aborted.stream()
+                .noneMatch(earlier -> earlier.funding().equals(splice.sharedOutPoint()))).isPresent();
+    }
+
+    private Message next(SplicedPair.Side from) {
         Message message = fault.sends(End.decode(from.end.wire.remove()));
+        for (SpliceCheater cheater : aborted) {
+            message = cheater.side() == from ? cheater.rewritten(message) : message;
+        }
+        if (message instanceof TxAbort abort && new String(abort.data().toArray(), US_ASCII).contains("already")) {
+            seen.add("a repeated txid is refused");
+        }
+        return message;
+    }
+
+    private void deliver(SplicedPair.Side from) {
+        Message message = next(from);
         schedule.trace(() -> from.end.node + " sends " + Trace.of(message));
         channel.peerOf(from).end.receive(message);
     }
@@ -201,6 +230,13 @@ final class SpliceSimulation {
     // --- splices and the chain ---
 
     private void splice(SplicedPair.Side side) {
+        List<SpliceCheater> repeatable = aborted.stream().filter(each -> each.side() == side && each.canRepeat())
+                .toList();
+        if (!repeatable.isEmpty() && schedule.percent(70)) {
+            schedule.trace(() -> side.end.node + " repeats an aborted splice");
+            schedule.pick(repeatable).repeat();
+            return;
+        }
         boolean bumps = side.funded().splices().unlocked().filter(splice -> splice.latest().initiator()).isPresent();
         long amountSat = schedule.pick(60_000, 1_000_000, 4_500_000) * (schedule.percent(50) ? 1 : -1);
         schedule.trace(() -> side.end.node + (bumps ? " bumps" : " splices " + amountSat));

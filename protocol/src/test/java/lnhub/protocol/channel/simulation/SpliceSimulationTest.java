@@ -32,7 +32,8 @@ class SpliceSimulationTest {
         assertThat(seen).containsKeys("A splices in", "A splices out", "B splices in", "B splices out",
                 "mutual close", "force close during a splice", "reorganisation of a splice",
                 "deep reorganisation of a splice", "breach of the funding", "breach of the parent",
-                "breach of the latest candidate", "breach of a replaced candidate");
+                "breach of the latest candidate", "breach of a replaced candidate",
+                "breach with unexplained outputs", "a repeated txid is refused");
         for (String step : List.of("Requested", "Proposed", "Building", "NEGOTIATED", "COMMITTED", "SIGNED")) {
             assertThat(seen).containsKeys("crash at " + step, "disconnect at " + step);
         }
@@ -44,7 +45,8 @@ class SpliceSimulationTest {
         Optional<Seeds.Failure> caught = Seeds.firstFailure(0, SEEDS_FOR_A_FAULT, seed -> run(seed, fault, false));
 
         assertThat(caught).isPresent();
-        System.out.println(fault + " is caught by seed " + caught.get().seed());
+        System.out.println(fault + " is caught by seed " + caught.get().seed() + ": "
+                + caught.get().message().lines().findFirst().orElse(""));
         assertThat(run(caught.get().seed(), SpliceFault.NONE, false)).as("the same seed without it").isNotEmpty();
     }
 

@@ -17,16 +17,20 @@ import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.MessageCodec;
+import lnhub.protocol.wire.SpliceAck;
 import lnhub.protocol.wire.SpliceInit;
 import lnhub.protocol.wire.SpliceLocked;
 import lnhub.protocol.wire.Stfu;
 import lnhub.protocol.wire.TlvStream;
+import lnhub.protocol.wire.TxAddOutput;
+import lnhub.protocol.wire.TxComplete;
 import lnhub.protocol.wire.TxInitRbf;
 import lnhub.protocol.wire.UpdateAddHtlc;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which splices are refused, by the side that asks and by its peer. */
 class SpliceRulesTest {
@@ -84,8 +88,10 @@ class SpliceRulesTest {
                     channel.alice.bump();
                 }),
                 row("has 10 candidates already", channel -> {
+                    channel.ledger.keptOut = transaction -> channel.isFunding(transaction.txid());
                     splice(channel);
                     for (int candidates = 1; candidates <= PendingSplice.MAX_CANDIDATES; candidates++) {
+                        channel.mine(1);
                         channel.alice.bump();
                         channel.exchange();
                     }
@@ -114,6 +120,37 @@ class SpliceRulesTest {
         channel.alice.spliceOut(100_000);
 
         assertThat(channel.alice.refusal()).contains("only channels with anchors");
+    }
+
+    @Test
+    void aPeersSpliceOfAZeroFeeChannelIsAborted() {
+        SplicedPair channel = new SplicedPair(CommitmentFormat.ZERO_FEE);
+        channel.bob.end.acceptsZeroFeeSplices = false;
+        splice(channel);
+
+        assertThat(channel.alice.refusal()).contains("a zero-fee channel accepts no splice from the peer");
+        Expect.healthy(channel.pair);
+    }
+
+    @ParameterizedTest(name = "zero-fee: {0}")
+    @ValueSource(booleans = {false, true})
+    void aPeerAddsAnOutputToOurSpliceOnlyIfTheChannelHasAnchors(boolean zeroFee) {
+        SplicedPair channel = new SplicedPair(zeroFee ? CommitmentFormat.ZERO_FEE : CommitmentFormat.ANCHORS);
+        channel.alice.spliceOut(100_000);
+        SpliceAck ack = channel.exchangeUntil(channel.bob, SpliceAck.class);
+        channel.bob.end.wire.clear();
+        channel.alice.end.receive(Records.with(ack, "contributionSat", -11_000L));
+        channel.alice.end.receive(new TxAddOutput(ack.channelId(), 1, 10_000, channel.bob.end.node.coinScript(),
+                TlvStream.EMPTY));
+        for (int turn = 0; turn < 2; turn++) {
+            channel.alice.end.receive(new TxComplete(ack.channelId(), TlvStream.EMPTY));
+        }
+        channel.alice.chain.react();
+
+        assertThat(channel.alice.preparing.isPresent()).isEqualTo(!zeroFee);
+        if (zeroFee) {
+            assertThat(channel.alice.refusal()).contains("may add no output");
+        }
     }
 
     @Test

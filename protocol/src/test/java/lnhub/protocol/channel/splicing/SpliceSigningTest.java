@@ -2,6 +2,7 @@ package lnhub.protocol.channel.splicing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Effect;
@@ -12,6 +13,8 @@ import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Records;
 import lnhub.protocol.channel.kit.SplicedPair;
+import lnhub.protocol.transactions.UnsignedTransaction;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.SpliceTlvs;
 import lnhub.protocol.wire.StartBatch;
@@ -19,6 +22,8 @@ import lnhub.protocol.wire.TxAbort;
 import lnhub.protocol.wire.TxSignatures;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What must be there before our tx_signatures leaves, and what holds once it has. Bob signs first. */
 class SpliceSigningTest {
@@ -79,6 +84,21 @@ class SpliceSigningTest {
         Expect.fails(alice.end, Records.with(theirs, "tlvs",
                 SpliceTlvs.ofSharedSignature(bob.funded().funding().signature())), "shared_input_signature");
         assertThat(alice.end.sent(TxSignatures.class)).isEmpty();
+    }
+
+    /** The splice weighs some 1,000 units, of which 108 are the witness of Alice's UTXO. */
+    @ParameterizedTest(name = "a key of {0} bytes")
+    @CsvSource({"33, false", "70, false", "130, true", "3000, true"})
+    void heavyWitnessesRaiseAnAlertAndTheCandidateStays(int bytes, boolean alerted) {
+        TxSignatures theirs = channel.exchangeUntil(alice, TxSignatures.class);
+        alice.end.wire.clear();
+        bob.end.receive(Records.with(theirs, "witnesses", List.of(UnsignedTransaction.encodeWitness(
+                List.of(Bytes.wrap(new byte[72]), Bytes.wrap(new byte[bytes]))))));
+        bob.chain.react();
+
+        assertThat(bob.chain.alerts).hasSize(alerted ? 1 : 0).allMatch(text -> text.contains("not the agreed 1000"));
+        channel.mine(6);
+        assertThat(bob.funded().funding().outPoint()).isEqualTo(channel.fundings.getLast());
     }
 
     @Test
