@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code hub splice} between two hubs on a real bitcoind. */
 @Tag("ci")
@@ -165,6 +167,46 @@ class SpliceIT {
                 .isBetween(HALF_SAT + 490_000, HALF_SAT + 500_000);
         Books.requireBalanced(alice.node());
         assertThat(Books.kinds(alice.node()).get("import") / 1000).isBetween(HALF_SAT + 490_000, HALF_SAT + 500_000);
+    }
+
+    @ParameterizedTest(name = "a later backup is restored too: {0}")
+    @ValueSource(booleans = {false, true})
+    void aBackupFromBeforeThePeersSplicesFindsTheClose(boolean later) throws IOException {
+        Path earlier = folder.resolve("earlier.backup");
+        Path latest = folder.resolve("latest.backup");
+        assertThat(alice.run("exportchanbackup --all --output_file " + earlier).status()).isZero();
+        String point = opened;
+        for (String command : List.of("splice in --amt 500000", "splice out --amt 200000")) {
+            JsonNode splice = bob.ask(command + " --sat_per_vbyte 2 --json --chan_point " + opened);
+            String spent = point;
+            Await.until("the splice in the mempool", () -> bitcoind.spenderInMempool(spent).isPresent());
+            network.mine(6);
+            for (Cli side : List.of(alice, bob)) {
+                Await.until("the lock", () -> channel(side).path("channel_point").equals(splice.path("channel_point")));
+            }
+            point = splice.path("channel_point").asText();
+        }
+        assertThat(alice.run("exportchanbackup --all --output_file " + latest).status()).isZero();
+        Path config = network.configure("again", SETTINGS);
+        Files.copy(network.folder("alice").resolve("seed.txt"), network.folder("again").resolve("seed.txt"));
+        network.stop(alice.node());
+        network.stop(bob.node());
+
+        alice = new Cli(network.start(config));
+        assertThat(alice.ask("restorechanbackup --multi_file " + earlier).path("num_restored").asInt()).isOne();
+        network.mine(10);
+        if (later) {
+            assertThat(alice.ask("restorechanbackup --multi_file " + latest).path("num_restored").asInt()).isOne();
+        }
+        assertThat(alice.ask("pendingchannels").path("waiting_close_channels")).hasSize(1);
+        bob = start("bob");
+        network.connect(alice.node(), bob.node().nodeId(), bob.node().lightningAddress());
+        mineUntil(() -> alice.ask("closedchannels").path("channels").size() == 1);
+
+        JsonNode closed = alice.ask("closedchannels").at("/channels/0");
+        assertThat(closed.path("channel_point").asText()).isEqualTo(point);
+        assertThat(closed.path("settled_balance").asLong()).isBetween(HALF_SAT - 10_000, HALF_SAT);
+        Books.requireBalanced(alice.node());
     }
 
     private Cli start(String alias) {

@@ -45,8 +45,14 @@ public record SavedChannel(ChannelParams params, FundingOutput funding, Optional
                 state.funded().splices().attempts().stream().map(attempt -> attempt.funding().output()).toList());
     }
 
-    /** @param earlier the same in an earlier backup: where its peer was then is better than nothing */
+    /**
+     * @param earlier the same in an earlier backup: where its peer was then is better than nothing. It stays if it
+     *     knows of a later splice, as it may after the database was restored
+     */
     public SavedChannel after(Optional<SavedChannel> earlier) {
+        if (earlier.filter(other -> !other.funding.equals(funding) && orLater(other) == other).isPresent()) {
+            return earlier.get();
+        }
         return !addresses.isEmpty() || earlier.isEmpty() ? this
                 : new SavedChannel(params, funding, place, openedAtHeight, earlier.get().addresses, candidates);
     }

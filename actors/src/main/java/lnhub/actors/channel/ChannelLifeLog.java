@@ -66,6 +66,9 @@ public final class ChannelLifeLog {
     }
 
     private static String onChain(OnChain state) {
+        if (state.awaitsPeer()) {
+            return "has lost data, was spliced, and waits for the peer to force close";
+        }
         if (state.spentBy().isEmpty()) {
             return state.lost() ? "waits for its close to confirm again" : "is force closed: " + state.reason();
         }

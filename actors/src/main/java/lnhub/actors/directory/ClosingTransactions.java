@@ -43,6 +43,7 @@ public final class ClosingTransactions {
     public static Optional<Bytes> transaction(ChannelState state) {
         return switch (state) {
             case Closing closing -> Optional.of(closing.transaction());
+            case OnChain spliced when spliced.awaitsCloseOfSplice() -> Optional.empty();
             case OnChain onChain -> onChain.facts().spend().map(ChainFacts.Spend::transaction)
                     .or(onChain::transaction);
             default -> Optional.empty();

@@ -28,9 +28,12 @@ import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.AwakeChannels;
 import lnhub.actors.services.Refusals;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
+import lnhub.persistence.kryo.Capability;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
+import lnhub.protocol.channel.LaterBackup;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.crypto.PublicKey;
@@ -193,11 +196,12 @@ final class BackupCalls implements ChannelBackupApi {
 
     @Override
     public CompletionStage<Integer> restore(List<Bytes> backups) {
-        List<SavedChannel> channels = backups.stream().flatMap(backup -> open(backup).stream()).toList();
+        List<SavedChannel> channels =
+                SavedChannel.latestOfEach(backups.stream().flatMap(backup -> open(backup).stream()));
         channels.forEach(this::requireOwn);
         return states(channels).thenCompose(before -> {
-            List<SavedChannel> lost = channels.stream()
-                    .filter(channel -> isForgotten(before.get(channel.ref()))).toList();
+            List<SavedChannel> lost = channels.stream().filter(channel -> isForgotten(before.get(channel.ref()))
+                    || replaces(channel, before.get(channel.ref()))).toList();
             if (lost.isEmpty() && channels.stream().noneMatch(channel -> isLost(before.get(channel.ref())))) {
                 requireNoneInUse(channels, before);
             }
@@ -208,7 +212,8 @@ final class BackupCalls implements ChannelBackupApi {
                 List<CompletableFuture<Void>> recalled = channels.stream()
                         .filter(channel -> isLost(before.get(channel.ref()))).map(this::recall).toList();
                 feed.changed();
-                requireHeard(after.values().stream().noneMatch(BackupCalls::isForgotten));
+                requireHeard(lost.stream().noneMatch(channel -> isForgotten(after.get(channel.ref()))
+                        || replaces(channel, after.get(channel.ref()))));
                 return all(recalled).thenApply(done ->
                         (int) after.values().stream().filter(Live.class::isInstance).count());
             });
@@ -243,6 +248,11 @@ final class BackupCalls implements ChannelBackupApi {
 
     private static boolean isForgotten(ChannelState state) {
         return state instanceof Unfunded || state instanceof Closed closed && closed.mayBeFunded();
+    }
+
+    private boolean replaces(SavedChannel backup, ChannelState state) {
+        return !LaterBackup.news(state, backup.restore()).isEmpty()
+                && AkkaKryoSerializer.registry(services.system()).clusterVersion().allows(Capability.LATER_BACKUPS);
     }
 
     private static boolean isLost(ChannelState state) {

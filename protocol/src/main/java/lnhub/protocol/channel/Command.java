@@ -131,7 +131,7 @@ public sealed interface Command {
     record DeclareLost(String reason) implements Command {
     }
 
-    /** A backup has this channel. One that is known needs none, and stays what it is. See {@link Event.Restored}. */
+    /** A backup has this channel. One that is known stays what it is, unless it is lost: see {@link LaterBackup}. */
     record Restore(ChannelParams params, FundingOutput funding, Optional<ShortChannelId> place, int openedAtHeight,
             List<FundingOutput> candidates) implements Command {
         public Restore(ChannelParams params, FundingOutput funding, Optional<ShortChannelId> place,

@@ -32,6 +32,7 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
         return switch (event) {
             case Event.ChannelReadyReceived ready -> with(funded.remoteReady(ready));
             case Event.ClosingAgreed seen -> new DataLost(funded, reason, Optional.of(seen.transaction()));
+            case Event.Restored backup -> new DataLost(new LaterBackup(funded).applied(backup), reason);
             case Event.FundingSpent spent -> OnChain.spent(this, close, true, spent);
             default -> Live.impossible(this, event);
         };

@@ -3,8 +3,10 @@ package lnhub.protocol.channel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainFacts;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.transactions.ClosingTransaction;
@@ -95,14 +97,28 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         return transaction.filter(ClosingTransaction::isMutualClose).isPresent();
     }
 
-    /** The transaction in the chain that spends the funding output. */
+    /** The transaction in the chain that closes the channel. */
     public Optional<Bytes32> spentBy() {
-        return facts.spend().map(ChainFacts.Spend::txid);
+        return facts.spend().filter(_ -> !awaitsCloseOfSplice()).map(ChainFacts.Spend::txid);
     }
 
     /** What that transaction is. */
     public Optional<FundingSpend> spend() {
-        return facts.spend().map(ChainFacts.Spend::kind);
+        return facts.spend().filter(_ -> !awaitsCloseOfSplice()).map(ChainFacts.Spend::kind);
+    }
+
+    /** Whether a forgotten splice has spent the funding output, and the channel may go on in one of its outputs. */
+    public boolean awaitsCloseOfSplice() {
+        return facts.spend().filter(spend -> spend.kind().equals(FundingSpend.Unknown.SPLICE))
+                .map(spend -> ChainTransaction.parse(spend.transaction()))
+                .filter(splice -> IntStream.range(0, splice.outputs().size()).anyMatch(index ->
+                        splice.outputs().get(index).isP2wsh() && !facts.isTaken(splice.outPoint(index))))
+                .isPresent();
+    }
+
+    /** Whether a splice has left the channel open, and only the peer can close it. */
+    public boolean awaitsPeer() {
+        return awaitsCloseOfSplice() || isLostAndSpliced() && facts.spend().isEmpty() && transaction.isEmpty();
     }
 
     public boolean isInChain(Bytes32 txid, Bytes32 blockHash) {
@@ -113,7 +129,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     /** Whether a commitment that nobody here knows may still be what ends it. */
     public boolean isUndecided(Link link, Context context) {
         int told = link.chainHeight().orElse(-1);
-        return facts.spend().filter(spend ->
+        return awaitsCloseOfSplice() || facts.spend().filter(spend ->
                 ChainFacts.isBuried(spend.height(), told, context.policy().buriedDepth())).isEmpty();
     }
 
@@ -150,6 +166,8 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
             case Event.FundingSpent spent -> spent(spent);
             case Event.ClosingAgreed seen -> new OnChain(funded, Optional.of(seen.transaction()), reason, lost, facts,
                     resolved, failed, claims);
+            case Event.Restored backup -> new OnChain(new LaterBackup(funded).applied(backup), Optional.empty(), reason,
+                    lost, ChainFacts.NONE, resolved, failed, List.of());
             case Event.RevokedHtlcsFound found -> with(facts.found(found.htlcs()), claims);
             case Event.OutputTaken taken -> with(facts.with(taken.output(), taken.how()), claims.stream()
                     .filter(claim -> !claim.spends(taken.output()) || claim.txid().equals(taken.how().txid()))

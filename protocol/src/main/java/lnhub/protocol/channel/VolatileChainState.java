@@ -16,11 +16,12 @@ import lnhub.protocol.units.Bytes;
  * @param expiring HTLCs of ours whose outcome upstream waits for, each with the height at which that was asked
  *     first: it is answered when this channel has been told as much of the chain
  * @param haste what the operator wants the close to pay
+ * @param splice the candidate of a pending splice that was last seen in the mempool
  */
 public record VolatileChainState(OptionalInt height, Optional<Seen> spend, boolean unfunded,
-        Map<Origin, Integer> expiring, Optional<Command.Hasten> haste) {
-    public static final VolatileChainState UNKNOWN =
-            new VolatileChainState(OptionalInt.empty(), Optional.empty(), false, Map.of(), Optional.empty());
+        Map<Origin, Integer> expiring, Optional<Command.Hasten> haste, Optional<Bytes> splice) {
+    public static final VolatileChainState UNKNOWN = new VolatileChainState(OptionalInt.empty(), Optional.empty(),
+            false, Map.of(), Optional.empty(), Optional.empty());
 
     /**
      * A transaction of the mempool: it may be gone since.
@@ -31,22 +32,32 @@ public record VolatileChainState(OptionalInt height, Optional<Seen> spend, boole
     }
 
     public VolatileChainState at(OptionalInt told) {
-        return new VolatileChainState(told, spend, unfunded, expiring, haste);
+        return new VolatileChainState(told, spend, unfunded, expiring, haste, splice);
     }
 
     public VolatileChainState with(Optional<Seen> seen) {
-        return new VolatileChainState(height, seen, unfunded, expiring, haste);
+        return new VolatileChainState(height, seen, unfunded, expiring, haste, splice);
     }
 
     VolatileChainState unfunded(boolean notDeep) {
-        return new VolatileChainState(height, spend, notDeep, expiring, haste);
+        return new VolatileChainState(height, spend, notDeep, expiring, haste, splice);
     }
 
     public VolatileChainState with(Map<Origin, Integer> awaited) {
-        return new VolatileChainState(height, spend, unfunded, awaited, haste);
+        return new VolatileChainState(height, spend, unfunded, awaited, haste, splice);
     }
 
     public VolatileChainState with(Command.Hasten wanted) {
-        return new VolatileChainState(height, spend, unfunded, expiring, Optional.of(wanted));
+        return new VolatileChainState(height, spend, unfunded, expiring, Optional.of(wanted), splice);
+    }
+
+    public VolatileChainState withSplice(Bytes candidate) {
+        return new VolatileChainState(height, spend, unfunded, expiring, haste, Optional.of(candidate));
+    }
+
+    /** For another funding output: until the watcher has looked it up, it may be spent already. */
+    public VolatileChainState onAnotherFunding() {
+        return new VolatileChainState(OptionalInt.empty(), Optional.empty(), unfunded, expiring, haste,
+                Optional.empty());
     }
 }

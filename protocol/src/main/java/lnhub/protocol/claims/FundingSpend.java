@@ -54,5 +54,7 @@ public sealed interface FundingSpend {
      * @param why in words, with no secret in it
      */
     record Unknown(String why) implements FundingSpend {
+        /** The channel may go on in one of its outputs. Journals have these words. */
+        public static final Unknown SPLICE = new Unknown("it looks like a splice that we have forgotten");
     }
 }

@@ -2,6 +2,8 @@ package lnhub.protocol.transactions;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.units.Bytes;
@@ -22,6 +24,14 @@ public final class FundingScript {
                 .put((byte) 33).put((ordered ? b : a).unsafeArray())
                 .put(Op.TWO).put(Op.CHECKMULTISIG)
                 .array());
+    }
+
+    /** The key beside this one; empty unless that is the witness script of a funding output with this key. */
+    public static Optional<PublicKey> otherKey(Bytes script, PublicKey key) {
+        return script.length() != 71 ? Optional.empty()
+                : Stream.of(script.slice(2, 35), script.slice(36, 69)).map(Bytes::unsafeArray)
+                        .filter(other -> other[0] == 2 || other[0] == 3).map(PublicKey::wrap)
+                        .filter(other -> witnessScript(key, other).equals(script)).findFirst();
     }
 
     /** The P2WSH scriptPubKey of the funding output, 34 bytes. */

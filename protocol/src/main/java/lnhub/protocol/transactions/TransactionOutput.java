@@ -18,4 +18,9 @@ public record TransactionOutput(long amountSat, Bytes scriptPubkey) implements C
     public boolean mayBeP2wsh() {
         return scriptPubkey.length() == P2WSH_SIZE;
     }
+
+    /** Of witness version 0: a taproot output has the same size (BIP 141). */
+    public boolean isP2wsh() {
+        return mayBeP2wsh() && scriptPubkey.unsafeArray()[0] == 0;
+    }
 }

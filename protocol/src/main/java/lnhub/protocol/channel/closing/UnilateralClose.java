@@ -368,7 +368,7 @@ public final class UnilateralClose {
         if (state instanceof OnChain known && known.isInChain(transaction.txid(), spent.blockHash())) {
             return Decision.none(link);
         }
-        if (state.funded().awaitsFunding() && !FundingSpends.spendsOurs(state.funded().funding(), transaction)) {
+        if (state.funded().awaitsFunding() && !FundingSpends.hasOurSignature(state.funded().funding(), transaction)) {
             return Decision.recorded(link, new Event.FundingAbandoned("its funding output is not the one agreed on"));
         }
         FundingSpend kind = FundingSpends.kind(state, context.signer(), spent.transaction());
@@ -379,6 +379,11 @@ public final class UnilateralClose {
         if (link.phase() != Link.Phase.DOWN && !(kind instanceof FundingSpend.MutualClose)) {
             draft.effect(new Effect.Send(ErrorMessage.of(state.funded().params().channelId(),
                     "the funding output is spent")));
+        }
+        if (kind.equals(FundingSpend.Unknown.SPLICE)) {
+            // The channel is still open, and its peer is asked to close over the connection that it has.
+            draft.link(draft.link().with(draft.link().chain().with(Optional.empty())));
+            link.features().ifPresent(features -> draft.link(draft.link().connected(Link.Phase.DOWN, features)));
         }
         return begin(state, link, draft, context);
     }

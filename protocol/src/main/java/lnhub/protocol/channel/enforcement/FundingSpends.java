@@ -16,12 +16,15 @@ import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.Claim;
+import lnhub.protocol.claims.FundedChannel;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.FundingWitness;
 import lnhub.protocol.claims.KnownCommitments;
 import lnhub.protocol.claims.Recognition;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.transactions.Commitment;
+import lnhub.protocol.transactions.CommitmentNumber;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -36,15 +39,44 @@ public final class FundingSpends {
                 funding.capacitySat());
     }
 
+    /** Also a splice, which may have further inputs. */
+    public static boolean hasOurSignature(Funding funding, ChainTransaction transaction) {
+        return transaction.inputSpending(funding.outPoint()).stream().anyMatch(input -> FundingWitness.hasOurSignature(
+                transaction, input, funding.localKey(), funding.remoteKey(), funding.capacitySat()));
+    }
+
     /** What a transaction is that spends the funding output. */
     public static FundingSpend kind(Live state, ChannelSigner signer, Bytes transaction) {
         KnownCommitments known =
                 state.isWithoutCommitments() ? KnownCommitments.NONE : known(state.funded(), signer);
         ChainTransaction spend = ChainTransaction.parse(transaction);
-        FundingSpend kind = Recognition.of(ChainClaims.channel(state.funded().commitments()), known,
-                signer::commitmentPoint, spend);
+        FundedChannel channel = ChainClaims.channel(state.funded().commitments());
+        boolean isCommitment = spend.inputs().size() == 1 && CommitmentNumber.read(spend.inputs().getFirst().sequence(),
+                spend.lockTime(), channel.local().funderPaymentBasepoint(), channel.local().fundeePaymentBasepoint())
+                .isPresent();
+        if (!isCommitment && mayBeSplice(state.funded(), spend)) {
+            return FundingSpend.Unknown.SPLICE;
+        }
+        FundingSpend kind = Recognition.of(channel, known, signer::commitmentPoint, spend);
+        // A splice changes the balances of a commitment, but not its number.
+        if (kind instanceof FundingSpend.Unknown && isCommitment && state.isLostAndSpliced()) {
+            return Recognition.of(channel, KnownCommitments.NONE, signer::commitmentPoint, spend);
+        }
         return kind instanceof FundingSpend.Unknown && ClosingTransaction.isSimpleClose(transaction)
                 && paysPeerOnlyItsBalance(state.funded(), spend) ? new FundingSpend.MutualClose() : kind;
+    }
+
+    /**
+     * The peer may change its funding key, so any P2WSH output can be the new funding output. A splice signals
+     * replaceability (BOLT 2, tx_add_input), as a simple close does: that is told apart by paying our address.
+     */
+    private static boolean mayBeSplice(Funded funded, ChainTransaction spend) {
+        List<Bytes> scripts = spend.outputs().stream().map(TransactionOutput::scriptPubkey).toList();
+        boolean paysLikeClose = spend.inputs().size() == 1 && scripts.contains(funded.deliveryScript())
+                && !scripts.contains(funded.funding().output().scriptPubkey());
+        return funded.params().format().allowsCpfp() && !funded.maySignClose() && !paysLikeClose
+                && spend.outputs().stream().anyMatch(TransactionOutput::isP2wsh) && spend.inputs().stream()
+                        .anyMatch(input -> Integer.compareUnsigned(input.sequence(), Claim.REPLACEABLE) <= 0);
     }
 
     /** With option_simple_close each version may pay the peer at another script, and only the last is recorded. */
@@ -64,18 +96,25 @@ public final class FundingSpends {
         Optional<Bytes32> next = remote.awaitingRevocation()
                 ? Optional.of(txid(() -> CommitmentTransactions.remote(commitments, remote.nextPoint(),
                         remote.number() + 1, View.REMOTE_SIGNED))) : Optional.empty();
-        return new KnownCommitments(commitments.localNumber(),
-                txid(() -> CommitmentTransactions.local(commitments, signer, commitments.localNumber(), View.LOCAL)),
+        // On a splice that we have forgotten we lack the peer's signatures, and so cannot claim the HTLCs of ours.
+        Bytes32 ours = ifPayable(() -> CommitmentTransactions.local(commitments, signer, commitments.localNumber(),
+                View.LOCAL)).filter(local -> local.htlcTransactions().isEmpty()
+                        || !funded.funding().htlcSignatures().isEmpty()).map(Commitment::txid).orElse(Bytes32.ZEROES);
+        return new KnownCommitments(commitments.localNumber(), ours,
                 txid(() -> CommitmentTransactions.remote(commitments, remote.point(), remote.number(), View.REMOTE)),
                 next, commitments.secrets(), scripts);
     }
 
-    /** Zeroes where the balances have outgrown a funding that a splice has replaced: no such commitment exists. */
     private static Bytes32 txid(Supplier<Commitment> commitment) {
+        return ifPayable(commitment).map(Commitment::txid).orElse(Bytes32.ZEROES);
+    }
+
+    /** Empty where the balances do not fit the funding: a splice has replaced it, or we have forgotten its splice. */
+    static Optional<Commitment> ifPayable(Supplier<Commitment> commitment) {
         try {
-            return commitment.get().txid();
+            return Optional.of(commitment.get());
         } catch (IllegalArgumentException unpayable) {
-            return Bytes32.ZEROES;
+            return Optional.empty();
         }
     }
 

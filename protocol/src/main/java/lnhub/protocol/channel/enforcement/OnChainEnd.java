@@ -45,7 +45,7 @@ final class OnChainEnd {
     static boolean isReached(OnChain state, ChainClaims claims, Set<OutPoint> worthless, int height, Context context) {
         int depth = context.policy().buriedDepth();
         ChainFacts.Spend spend = state.facts().spend().orElseThrow();
-        return ChainFacts.isBuried(spend.height(), height, depth)
+        return ChainFacts.isBuried(spend.height(), height, depth) && !state.awaitsCloseOfSplice()
                 && (spend.revoked().isPresent() || !(spend.kind() instanceof FundingSpend.Revoked))
                 && OfferedOutcomes.open(state).isEmpty() && !mayBeUnheard(state, claims, context)
                 && claims.all().stream().map(Claim::outPoint).allMatch(output -> worthless.contains(output)

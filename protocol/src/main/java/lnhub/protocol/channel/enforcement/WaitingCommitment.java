@@ -3,6 +3,7 @@ package lnhub.protocol.channel.enforcement;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.ClaimContext;
 import lnhub.protocol.channel.Command;
@@ -32,6 +33,7 @@ import lnhub.protocol.units.Bytes;
  * An unconfirmed commitment that a child on our anchor can pay for (BOLT 3, "to_local_anchor and to_remote_anchor
  * Output" and "shared_anchor Output"; BOLT 5, "Failing a Channel").
  *
+ * @param transaction empty for one of the peer's that we have not seen
  * @param penaltySat what a revoked one gives us beyond our balance
  * @param toRemoteSat of one whose state we have lost: all that we can take of it
  */
@@ -56,8 +58,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
         Commitments commitments = state.funded().commitments();
         Optional<WaitingCommitment> seen = chain.spend().map(VolatileChainState.Seen::transaction)
                 .flatMap(spend -> peers(commitments, spend).or(() -> revoked(state, spend, context)));
-        boolean due = HtlcStakes.of(state, context).commitmentDeadline() - context.blockHeight()
-                <= SweepPromise.LEAD_BLOCKS;
+        boolean due = isDue(state, context);
         boolean hasWaited = chain.spend()
                 .filter(spend -> context.blockHeight() - spend.height() >= (due ? 1 : PATIENCE)).isPresent();
         return Stream.concat(seen.stream(), state.transaction().stream()
@@ -66,18 +67,28 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
                 .filter(own -> seen.isEmpty() || hasWaited && !own.anchor.equals(seen.get().anchor))).toList();
     }
 
+    /** Whether an HTLC needs a commitment in one of the next blocks. */
+    static boolean isDue(OnChain state, ClaimContext context) {
+        return HtlcStakes.of(state, context).commitmentDeadline() - context.blockHeight() <= SweepPromise.LEAD_BLOCKS;
+    }
+
     private static Optional<WaitingCommitment> ours(Commitments commitments, Bytes transaction, ClaimContext context) {
-        return ifItIs(CommitmentTransactions.local(commitments, context.signer(), commitments.localNumber(),
+        return ifItIs(() -> CommitmentTransactions.local(commitments, context.signer(), commitments.localNumber(),
                 View.LOCAL), transaction, commitments, true);
     }
 
     /** Either of those that the peer may publish. */
     private static Optional<WaitingCommitment> peers(Commitments commitments, Bytes transaction) {
         Commitments.Remote remote = commitments.remote();
-        return ifItIs(CommitmentTransactions.remote(commitments, remote.point(), remote.number(), View.REMOTE),
+        return ifItIs(() -> CommitmentTransactions.remote(commitments, remote.point(), remote.number(), View.REMOTE),
                 transaction, commitments, false).or(() -> !remote.awaitingRevocation() ? Optional.empty()
-                        : ifItIs(CommitmentTransactions.remote(commitments, remote.nextPoint(), remote.number() + 1,
-                                View.REMOTE_SIGNED), transaction, commitments, false));
+                        : ifItIs(() -> CommitmentTransactions.remote(commitments, remote.nextPoint(),
+                                remote.number() + 1, View.REMOTE_SIGNED), transaction, commitments, false));
+    }
+
+    private static Optional<WaitingCommitment> ifItIs(Supplier<Commitment> commitment, Bytes transaction,
+            Commitments commitments, boolean ours) {
+        return FundingSpends.ifPayable(commitment).flatMap(built -> ifItIs(built, transaction, commitments, ours));
     }
 
     private static Optional<WaitingCommitment> ifItIs(Commitment commitment, Bytes transaction, Commitments commitments,
@@ -134,8 +145,13 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
                 state.funded().funding().capacitySat() - outputsSat, false, penaltySat, toRemoteSat);
     }
 
-    /** Its budget is half of the HTLCs that are due. What can wait adds only what F or the estimate costs. */
     SweepRequest request(OnChain state, VolatileChainState chain, ClaimContext context) {
+        boolean seen = !ours && chain.spend().filter(spend -> spend.transaction().equals(transaction)).isPresent();
+        return request(seen ? SweepRequest.SEEN_ANCHOR : SweepRequest.PUBLISHED_ANCHOR, state, chain, context);
+    }
+
+    /** Its budget is half of the HTLCs that are due. What can wait adds only what F or the estimate costs. */
+    SweepRequest request(int group, OnChain state, VolatileChainState chain, ClaimContext context) {
         Commitments commitments = state.funded().commitments();
         HtlcStakes stakes = HtlcStakes.of(state, context);
         int dueHeight = stakes.nextHeight() + SweepPromise.LEAD_BLOCKS;
@@ -159,8 +175,6 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
                 ours ? ClaimWeight.ofOwedHtlcs(commitments) : 0,
                 chain.haste().map(Command.Hasten::feeratePerKw).orElse(0),
                 chain.haste().map(Command.Hasten::budgetSat).orElse(0L));
-        boolean seen = !ours && chain.spend().filter(spend -> spend.transaction().equals(transaction)).isPresent();
-        int group = seen ? SweepRequest.SEEN_ANCHOR : SweepRequest.PUBLISHED_ANCHOR;
         return new SweepRequest(anchor.outPoint(), group, valueSat, budgetSat, anchor.amountSat(), anchor.weight(), 0,
                 deadline, Optional.of(parent));
     }

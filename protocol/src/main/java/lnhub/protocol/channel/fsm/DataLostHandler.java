@@ -21,14 +21,9 @@ import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelReady;
-import lnhub.protocol.wire.ChannelReestablish;
-import lnhub.protocol.wire.ErrorMessage;
 
 /** Commands for a channel that has lost data, and asks its peer to close. */
 record DataLostHandler(DataLost state) implements LiveHandler {
-    /** A day of blocks. */
-    private static final int CLOSES_WITHIN = 144;
-
     /** In any state: a close in the mempool may itself be what shows the loss, and is kept then. */
     static Decision seeingSpend(Live before, Link link, Bytes seen, Context context) {
         return keepingClose(before, seen, UnilateralClose.fundingSpentUnconfirmed(before, link, seen, context),
@@ -60,30 +55,17 @@ record DataLostHandler(DataLost state) implements LiveHandler {
 
     @Override
     public Decision decide(Command command, Link link, Context context) {
+        return new CloseRequest(funded().params(), state.reason(), context).decide(command, link)
+                .orElseGet(() -> decideOthers(command, link, context));
+    }
+
+    private Decision decideOthers(Command command, Link link, Context context) {
         return switch (command) {
-            // It has closed. Core Lightning would answer with an error, and part from us with all other channels.
-            case Command.Connected connected when isClosing(link, context) ->
-                    Decision.none(link.connected(Link.Phase.DOWN, connected.features()));
-            case Command.Connected connected -> {
-                DecisionDraft draft = new DecisionDraft(link.connected(Link.Phase.SYNCING, connected.features()));
-                if (!link.patience().isRebuffed(context.nowMs())) {
-                    draft.effect(zeros(context));
-                }
-                yield draft.decision();
-            }
-            // It has had no zeros yet: for an error alone Core Lightning would delete the only commitment.
-            case Command.FromPeer(ChannelReestablish theirs)
-                    when theirs.mayBePending() && link.phase() != Link.Phase.SYNCING ->
-                    Decision.of(link, zeros(context), new Effect.Send(request()));
-            case Command.FromPeer message when message.message() instanceof ChannelReestablish -> Decision.of(link,
-                    new Effect.Send(request()));
             // lnd reads nothing of a channel that was pending when it connected. Recorded, so that it happens once.
             case Command.FromPeer(ChannelReady ready) when !funded().remoteReady() -> Decision.recorded(link,
                     new Event.ChannelReadyReceived(ready.secondPerCommitmentPoint(), Optional.empty()),
                     new Effect.Disconnect(state.reason()));
             case Command.FromPeer message -> Decision.none(link);
-            // Its answer. For some time connections are the other channels' now.
-            case Command.PeerError error -> Decision.none(link.with(link.patience().rebuffed(context.nowMs())));
             case Command.UpstreamExpiring expiring -> giveUp(expiring, link, context);
             case Command.NewBlock block when funded().missingTx(link).isPresent() ->
                     Decision.of(link, new Effect.FindFunding(funded().funding().outPoint()));
@@ -95,24 +77,9 @@ record DataLostHandler(DataLost state) implements LiveHandler {
         };
     }
 
-    /** Nobody tells when mempools drop a close, and it may be ours, which the peer has never seen. */
-    private static boolean isClosing(Link link, Context context) {
-        return link.chain().spend().filter(seen -> context.blockHeight() - seen.height() < CLOSES_WITHIN).isPresent();
-    }
-
     private Decision askAgain(Link link, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
-        if ((link.phase() != Link.Phase.DOWN || link.isSilent()) && !isClosing(link, context)
-                && !link.patience().isRebuffed(context.nowMs())) {
-            // A peer that was told nothing since it connected may need both.
-            if (link.isSilent() || link.patience().rebuff().isPresent()) {
-                draft.effect(zeros(context));
-            }
-            if (link.isSilent()) {
-                draft.link(link.connected(Link.Phase.SYNCING, link.features().orElseThrow()));
-            }
-            draft.effect(new Effect.Send(request()));
-        }
+        new CloseRequest(funded().params(), state.reason(), context).repeat(draft);
         draft.effect(Live.watch(funded()));
         state.close().map(Effect.PublishAgain::new).ifPresent(draft::effect);
         // Not only with the next block: from then on the wallet may publish it, for a claim that lacks coins.
@@ -136,14 +103,6 @@ record DataLostHandler(DataLost state) implements LiveHandler {
                         .filter(htlc -> !OfferedOutcomes.isFulfilled(htlc))
                         .map(htlc -> new Effect.SettleUpstream(htlc.origin(), OfferedOutcomes.failure(htlc)))
                         .toArray(Effect.Unbinding[]::new));
-    }
-
-    private Effect.Send zeros(Context context) {
-        return new Effect.Send(Reestablish.allForgotten(funded().params(), context.signer()));
-    }
-
-    private ErrorMessage request() {
-        return ErrorMessage.of(funded().params().channelId(), state.reason());
     }
 
     @Override

@@ -25,6 +25,7 @@ import lnhub.protocol.channel.forwarding.Floors;
 import lnhub.protocol.channel.forwarding.Forwarding;
 import lnhub.protocol.channel.forwarding.Holding;
 import lnhub.protocol.channel.limits.Violation;
+import lnhub.protocol.channel.splicing.ForgottenSplices;
 import lnhub.protocol.wire.ChannelReestablish;
 
 /** What every state with money in it answers alike. The rest is in {@link #decideHere}. */
@@ -63,6 +64,7 @@ interface LiveHandler extends StateHandler {
                     ? Decision.recorded(link, new Event.ImportTrusted()) : Decision.none(link);
             case Command.DeclareLost lost when state().maySignLater() ->
                     Disconnection.lost(state(), link, lost.reason());
+            case Command.Restore backup -> ForgottenSplices.restore(state(), backup, link);
             case Command.NewBlock block -> newBlock(link, context, block.height());
             // It was closed before it was open: until now there may have been nothing behind it.
             case Command.FundingDeep deep when funded().shortChannelId().isEmpty()

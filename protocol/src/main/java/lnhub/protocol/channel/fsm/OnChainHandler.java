@@ -19,6 +19,7 @@ import lnhub.protocol.channel.enforcement.ForgottenPreimages;
 import lnhub.protocol.channel.enforcement.HtlcStakes;
 import lnhub.protocol.channel.forwarding.Forwarding;
 import lnhub.protocol.channel.forwarding.Holding;
+import lnhub.protocol.channel.splicing.ForgottenSplices;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.units.Bytes;
@@ -30,6 +31,16 @@ import lnhub.protocol.wire.UpdateFulfillHtlc;
 record OnChainHandler(OnChain state) implements LiveHandler {
     @Override
     public Decision decide(Command command, Link link, Context context) {
+        return closeRequest(context).flatMap(request -> request.decide(command, link))
+                .orElseGet(() -> decideOthers(command, link, context));
+    }
+
+    private Optional<CloseRequest> closeRequest(Context context) {
+        return !state.awaitsPeer() ? Optional.empty() : Optional.of(
+                new CloseRequest(funded().params(), "please close this channel: we have lost our data", context));
+    }
+
+    private Decision decideOthers(Command command, Link link, Context context) {
         return switch (command) {
             // Nothing is said unasked: there are peers that part from us for an error, with all their channels.
             case Command.Connected connected -> Decision.none(link);
@@ -88,6 +99,7 @@ record OnChainHandler(OnChain state) implements LiveHandler {
             return UnilateralClose.forceClose(state, link, context, due.get());
         }
         DecisionDraft draft = new DecisionDraft(link);
+        closeRequest(context).ifPresent(request -> request.repeat(draft));
         Forwarding.repeatDebts(state, draft, context);
         Holding.askOnChain(state, draft, context);
         if (funded().awaitsFunding() && state.facts().spend().isEmpty()) {
@@ -135,7 +147,8 @@ record OnChainHandler(OnChain state) implements LiveHandler {
     public Decision decideHere(Command command, Link link, Context context) {
         Enforcement enforcement = new Enforcement(state, new DecisionDraft(link), context);
         return switch (command) {
-            case Command.OutputSpent spent -> enforcement.outputSpent(spent);
+            case Command.OutputSpent spent ->
+                    ForgottenSplices.follow(state, spent, link).orElseGet(() -> enforcement.outputSpent(spent));
             case Command.OutputSpentUnconfirmed spent -> seen(spent, link, context);
             case Command.BlocksUndone undone -> enforcement.undone(undone.fromHeight());
             case Command.RevokedHtlcsFound found -> enforcement.found(found);

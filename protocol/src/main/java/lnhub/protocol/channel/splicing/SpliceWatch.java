@@ -1,7 +1,6 @@
 package lnhub.protocol.channel.splicing;
 
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Function;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
@@ -49,10 +48,11 @@ public record SpliceWatch(Live state, PendingSplice splice, Context context) {
             case Command.OutputSpent spent when isFunding(spent.output()) -> candidate(spent.transaction())
                     .map(attempt -> confirmed(attempt, spent, link))
                     .orElseGet(() -> isTip(spent.output()) ? handler.apply(onTip()) : Decision.none(link));
+            case Command.OutputSpentUnconfirmed seen when candidate(seen.transaction()).isPresent() ->
+                    Decision.none(link.with(link.chain().withSplice(seen.transaction())));
             // On a funding that is replaced we have no commitment to answer with: only a block counts there.
             case Command.OutputSpentUnconfirmed seen when isFunding(seen.output()) ->
-                    isTip(seen.output()) && !splice.isUndone() && candidate(seen.transaction()).isEmpty()
-                            ? handler.apply(onTip()) : Decision.none(link);
+                    isTip(seen.output()) && !splice.isUndone() ? handler.apply(onTip()) : Decision.none(link);
             case Command.FundingDeep(ShortChannelId place) when splice.confirmed().isPresent() -> placed(place, link);
             case Command.FundingUnconfirmed _ when splice.confirmed().isPresent() -> unconfirmed(link);
             default -> handler.apply(state);
@@ -104,12 +104,9 @@ public record SpliceWatch(Live state, PendingSplice splice, Context context) {
         return closed ? Decision.none(link) : follow(Decision.none(link), new Event.SpliceUnconfirmed());
     }
 
-    /**
-     * Another output is the tip now. Until the watcher has looked it up we do not know the chain: it may be spent
-     * already. A channel that we have force closed publishes its commitment on that output.
-     */
+    /** Another output is the tip now. A channel that we have force closed publishes its commitment on that one. */
     private Decision follow(Decision before, Event.OfSplice event) {
-        Link link = before.link().with(before.link().chain().at(OptionalInt.empty()).with(Optional.empty()));
+        Link link = before.link().with(before.link().chain().onAnotherFunding());
         Decision recorded = before.and(Decision.recorded(link, event));
         Live after = (Live) recorded.appliedTo(state);
         if (!(after instanceof OnChain ending)) {
