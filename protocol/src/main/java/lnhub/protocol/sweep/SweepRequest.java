@@ -23,6 +23,8 @@ public record SweepRequest(OutPoint output, int group, long valueSat, long budge
     public static final int PUBLISHED_ANCHOR = 0;
     /** The group of the anchor on a commitment of the peer's that was seen in the mempool. */
     public static final int SEEN_ANCHOR = 1;
+    /** The first of the groups of anchors on commitments that spend an unconfirmed splice. */
+    public static final int SPLICE_ANCHOR = 2;
 
     /**
      * An unconfirmed commitment.

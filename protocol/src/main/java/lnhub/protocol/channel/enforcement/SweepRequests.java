@@ -46,11 +46,12 @@ final class SweepRequests {
     private final Map<OutPoint, Entry> entries = new LinkedHashMap<>();
     private final Map<Group, Integer> groups = new HashMap<>();
     private final List<Claim> presigned = new ArrayList<>();
+    private final Optional<UnconfirmedSplice> splice;
 
-    /** @param parent the commitment that an anchor pays for */
+    /** @param parent the commitment that an anchor pays for, if we have it */
     private record Entry(Claim claim, SweepRequest request, Optional<Bytes> parent) {
         boolean needsUtxos() {
-            return parent.isPresent() || claim.secondStage().isPresent();
+            return request.parent().isPresent() || claim.secondStage().isPresent();
         }
     }
 
@@ -67,9 +68,18 @@ final class SweepRequests {
         this.chain = chain;
         this.context = context;
         claims.ifPresent(all -> all.open().forEach(claim -> add(claim, all.htlc(claim))));
-        WaitingCommitment.of(state, chain, context).forEach(waiting -> entries.put(waiting.anchor().outPoint(),
-                new Entry(waiting.anchor(), waiting.request(state, chain, context),
-                        Optional.of(waiting.transaction()))));
+        WaitingCommitment.of(state, chain, context)
+                .forEach(waiting -> add(waiting, waiting.request(state, chain, context)));
+        this.splice = UnconfirmedSplice.of(state, chain, context);
+        int group = SweepRequest.SPLICE_ANCHOR;
+        for (WaitingCommitment waiting : splice.map(pending -> pending.waiting(context)).orElse(List.of())) {
+            add(waiting, waiting.request(group++, state, chain, context));
+        }
+    }
+
+    private void add(WaitingCommitment waiting, SweepRequest request) {
+        entries.put(waiting.anchor().outPoint(), new Entry(waiting.anchor(), request,
+                Optional.of(waiting.transaction()).filter(signed -> !signed.isEmpty())));
     }
 
     private void add(Claim claim, Optional<Htlc> htlc) {
@@ -116,6 +126,7 @@ final class SweepRequests {
 
     /** The wallet's list goes out even when it is empty, to replace the one before. */
     void request(DecisionDraft draft) {
+        splice.ifPresent(pending -> draft.effect(new Effect.PublishAgain(pending.ourCommitment(context))));
         presigned.stream().filter(claim -> claim.isMature(context.blockHeight() + 1L)).forEach(claim -> publish(
                 (ClaimTransaction) ClaimTransaction.build(ClaimRequest.of(List.of(claim), script(), 0, Long.MAX_VALUE)),
                 List.of(), Optional.empty(), state.funded().commitments().feeratePerKw(), Long.MAX_VALUE, draft));
