@@ -294,7 +294,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         opening.notice(command);
         Decision decision = Channel.decide(state, attempts.checked(command), link, world());
         return switch (hasWritten ? decision : Barrier.afterRecovery(state, decision)) {
-            case Decision.Recorded ours when Reflection.isAcceptedBy(ours, services) ->
+            case Decision.Recorded ours when Reflection.isAcceptedBy(state, ours, services) ->
                 decide(state, Reflection.REFUSAL);
             case Decision.Recorded recorded when isUnknownToLastRelease(recorded) -> Effect().none();
             case Decision.Recorded recorded when Channel.mayWaitForSignature(state, command, recorded) ->

@@ -7,6 +7,7 @@ import akka.actor.typed.ActorRef;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import lnhub.actors.forward.HostedChannel;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.messages.ChannelCommand;
@@ -16,6 +17,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.FundeeTerms;
+import lnhub.protocol.channel.Live;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -29,6 +31,8 @@ import lnhub.protocol.wire.OpenChannel;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The peer hands all that a channel of ours says to another one, which takes it for his. */
 @Tag("ci")
@@ -41,6 +45,7 @@ class ReflectionTest extends ChannelEntityFixture {
 
     /** What others can know of the funder while it waits for its transaction. */
     private Optional<HostedChannel> shownUnpaid = Optional.empty();
+    private End fundee;
 
     @Test
     void ourOwnFundingIsNotSigned() {
@@ -69,6 +74,24 @@ class ReflectionTest extends ChannelEntityFixture {
     @Test
     void norWhileItMoves() {
         assertRefused(answerToFundingCreated(() -> directory.left(FUNDER)));
+    }
+
+    @ParameterizedTest(name = "the funder is known again: {0}")
+    @ValueSource(booleans = {false, true})
+    void whatAPartitionHasHiddenDoesNotBecomeReady(boolean healed) {
+        AtomicReference<HostedChannel> funder = new AtomicReference<>();
+        assertThat(answerToFundingCreated(() -> {
+            funder.set(directory.hosted(FUNDER).orElseThrow());
+            directory.left(FUNDER);
+            directory.remote().ended(FUNDER);
+        })).isInstanceOf(FundingSigned.class);
+        if (healed) {
+            directory.remote().here("another member", funder.get());
+        }
+
+        fundee.tell(new Command.FundingDeep(TestStates.id(1)));
+
+        assertThat(((Live) awaitDone(fundee)).funded().localReady()).isEqualTo(!healed);
     }
 
     /** The same messages, so nothing else is wrong with them. */
@@ -127,7 +150,7 @@ class ReflectionTest extends ChannelEntityFixture {
 
     private Message answerToFundingCreated(Runnable meanwhile) {
         End funder = begun(FUNDER, new ChannelCommand.Tell(OPEN));
-        End fundee = fundeeOf(funder);
+        fundee = fundeeOf(funder);
         funder.hears(fundee.says());
         awaitDone(funder);
         shownUnpaid = directory.hosted(FUNDER);
@@ -140,10 +163,10 @@ class ReflectionTest extends ChannelEntityFixture {
         return fundee.says();
     }
 
-    private void awaitDone(End end) {
+    private ChannelState awaitDone(End end) {
         TestProbe<ChannelCommand.Snapshot> answered = kit.createTestProbe();
         end.channel.tell(new ChannelCommand.Query(answered.ref()));
-        answered.receiveMessage(SOON);
+        return answered.receiveMessage(SOON).state();
     }
 
     private End fundeeOf(End funder) {
