@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import lnhub.protocol.blinding.BlindedPath;
 import lnhub.protocol.blinding.PaymentPath;
@@ -21,9 +22,9 @@ import lnhub.protocol.wire.MalformedMessage;
 import lnhub.protocol.wire.WireReader;
 
 /**
- * Reads an invoice's timestamp and tagged fields. Fields of unknown type, and known ones of a wrong length, are
- * skipped, as the examples of BOLT 11 want (its text would have the latter fail the payment; a compulsory field
- * that is skipped does so all the same). Of fields that may be there once the first one counts.
+ * Reads an invoice's timestamp and tagged fields (BOLT 11, "Tagged Fields"). Fields of unknown type are skipped.
+ * A second p or s is refused: programs that each took another one would disagree on what was paid. Of other repeated
+ * fields the first counts.
  */
 final class InvoiceReader {
     /** Numbers beyond this many words are refused. */
@@ -87,10 +88,16 @@ final class InvoiceReader {
 
     private void readField(int type, int from, int to) throws MalformedInvoice {
         switch (type) {
-            case Field.PAYMENT_HASH -> paymentHash = paymentHash == null ? hash(from, to) : paymentHash;
-            case Field.PAYMENT_SECRET -> paymentSecret = paymentSecret == null ? hash(from, to) : paymentSecret;
+            case Field.PAYMENT_HASH -> {
+                require(paymentHash == null, "more than one payment hash");
+                paymentHash = hash("payment hash", from, to);
+            }
+            case Field.PAYMENT_SECRET -> {
+                require(paymentSecret == null, "more than one payment secret");
+                paymentSecret = hash("payment secret", from, to);
+            }
             case Field.DESCRIPTION_HASH ->
-                descriptionHash = descriptionHash == null ? hash(from, to) : descriptionHash;
+                descriptionHash = Objects.requireNonNullElse(descriptionHash, hash("description hash", from, to));
             case Field.DESCRIPTION -> description = description == null ? text(from, to) : description;
             case Field.EXPIRY -> expirySeconds = expirySeconds == null ? number(from, to) : expirySeconds;
             case Field.MIN_FINAL_CLTV_EXPIRY_DELTA -> minFinalCltvExpiryDelta =
@@ -100,15 +107,20 @@ final class InvoiceReader {
             case Field.FEATURES -> features = features == null ? readFeatures(from, to) : features;
             case Field.PAYMENT_METADATA -> paymentMetadata =
                     paymentMetadata == null ? Bytes.wrap(Words.toBytes(words, from, to)) : paymentMetadata;
-            case Field.PAYEE -> payee = payee == null && to - from == Field.KEY_WORDS
-                    ? key(Words.toBytes(words, from, to)) : payee;
+            case Field.PAYEE -> payee = Objects.requireNonNullElse(payee,
+                    key(fixed("payee's node id", Field.KEY_WORDS, from, to)));
             case Field.BLINDED_PATH -> readBlindedPath(from, to);
             default -> { }
         }
     }
 
-    private Bytes32 hash(int from, int to) {
-        return to - from == Field.HASH_WORDS ? Bytes32.wrap(Words.toBytes(words, from, to)) : null;
+    private Bytes32 hash(String name, int from, int to) throws MalformedInvoice {
+        return Bytes32.wrap(fixed(name, Field.HASH_WORDS, from, to));
+    }
+
+    private byte[] fixed(String name, int length, int from, int to) throws MalformedInvoice {
+        require(to - from == length, "the " + name + " has a data_length of " + (to - from) + " instead of " + length);
+        return Words.toBytes(words, from, to);
     }
 
     private String text(int from, int to) throws MalformedInvoice {

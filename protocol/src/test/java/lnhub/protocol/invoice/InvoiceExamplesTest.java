@@ -1,10 +1,12 @@
 package lnhub.protocol.invoice;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
@@ -16,12 +18,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import lnhub.protocol.BoltVectors;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -115,21 +119,44 @@ class InvoiceExamplesTest {
                 .hasMessageContaining(example.get("why").asText());
     }
 
-    /** What is wrong with the last example is its high s and nothing else: with the low one it is fine. */
+    static Stream<Arguments> vectors() {
+        return BoltVectors.read("bolt11/invoice-test.json").valueStream().map(vector -> Arguments.of(
+                vector.get("description").asText(), vector.get("valid").asBoolean(), vector.get("invoice").asText()));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("vectors")
+    @EnabledIf(BoltVectors.EXPECTED)
+    void vectorIsReadOnlyIfValid(String description, boolean valid, String invoice) {
+        if (valid) {
+            assertThatCode(() -> InvoiceCodec.decode(invoice)).doesNotThrowAnyException();
+        } else {
+            assertThatThrownBy(() -> InvoiceCodec.decode(invoice)).isInstanceOf(MalformedInvoice.class);
+        }
+    }
+
+    /** The BOLT's example of this also has two s fields. */
     @Test
     void highSignatureIsRefusedOnlyForItsS() throws MalformedInvoice {
-        JsonNode example = (JsonNode) invalid().filter(arguments -> arguments.get()[0].toString().contains("high-S"))
-                .findFirst().orElseThrow().get()[1];
-        Bech32 bech32 = Bech32.decode(example.get("invoice").asText());
-        byte[] words = bech32.words();
+        JsonNode example = (JsonNode) valid().findFirst().orElseThrow().get()[1];
+        byte[] plain = Bech32.decode(example.get("invoice").asText()).words();
+        ByteArrayOutputStream fields = new ByteArrayOutputStream();
+        fields.write(plain, 0, plain.length - Field.SIGNATURE_WORDS);
+        fields.write(Field.PAYEE);
+        fields.writeBytes(Words.ofNumber(Field.KEY_WORDS, 2));
+        fields.writeBytes(Words.ofBytes(SIGNER.publicKey().toArray()));
+        String lowS = InvoiceCodec.sign("lnbc", fields.toByteArray(), SIGNER);
+        assertThat(InvoiceCodec.decode(lowS).payee()).isEqualTo(SIGNER.publicKey());
+
+        byte[] words = Bech32.decode(lowS).words();
         int size = words.length - Field.SIGNATURE_WORDS;
         byte[] signed = Words.toBytes(words, size, words.length);
         BigInteger s = CURVE_ORDER.subtract(new BigInteger(1, Arrays.copyOfRange(signed, 32, 64)));
-        byte[] low = Bytes.fromHex(String.format("%064x", s)).toArray();
-        System.arraycopy(low, 0, signed, 32, 32);
+        byte[] high = Bytes.fromHex(String.format("%064x", s)).toArray();
+        System.arraycopy(high, 0, signed, 32, 32);
         System.arraycopy(Words.ofBytes(signed), 0, words, size, Field.SIGNATURE_WORDS);
-        assertThat(InvoiceCodec.decode(new Bech32(bech32.humanReadablePart(), words).encode()).payee())
-                .isEqualTo(SIGNER.publicKey());
+        assertThatThrownBy(() -> InvoiceCodec.decode(new Bech32("lnbc", words).encode()))
+                .isInstanceOf(MalformedInvoice.class).hasMessageContaining("low-s");
     }
 
     private static Optional<String> text(JsonNode expected, String name) {

@@ -145,6 +145,12 @@ class InvoiceTest {
         byte[] textHash = field(Field.DESCRIPTION_HASH, Words.ofBytes(HASH.toArray()));
         refused("payment hash", secret, text);
         refused("payment secret", hash, text);
+        refused("more than one payment hash", hash, secret, text, hash);
+        refused("more than one payment secret", hash, secret, text, secret);
+        refused("hash has a data_length of 51", field(Field.PAYMENT_HASH, new byte[51]), hash, secret, text);
+        refused("secret has a data_length of 53", hash, field(Field.PAYMENT_SECRET, new byte[53]), secret, text);
+        refused("hash has a data_length of 51", hash, secret, textHash, field(Field.DESCRIPTION_HASH, new byte[51]));
+        refused("node id has a data_length of 52", hash, secret, text, field(Field.PAYEE, new byte[52]));
         refused("neither a description", hash, secret);
         refused("both a description", hash, secret, text, textHash);
         refused("not UTF-8", hash, secret, field(Field.DESCRIPTION, Words.ofBytes(new byte[] {(byte) 0xC3})));
@@ -182,11 +188,9 @@ class InvoiceTest {
 
     @Test
     void theFirstOfRepeatedFieldsCounts() throws MalformedInvoice {
-        byte[] again = field(Field.PAYMENT_HASH, Words.ofBytes(Bytes32.ZEROES.toArray()));
         byte[] expiry = field(Field.EXPIRY, new byte[] {5});
         byte[] late = field(Field.EXPIRY, new byte[] {6});
-        Invoice invoice = InvoiceCodec.decode(signed(minimal(again, expiry, late)));
-        assertThat(invoice.paymentHash()).isEqualTo(HASH);
+        Invoice invoice = InvoiceCodec.decode(signed(minimal(expiry, late)));
         assertThat(invoice.expirySeconds()).isEqualTo(5);
         assertThat(invoice.expiresAt()).isEqualTo(5);
     }
