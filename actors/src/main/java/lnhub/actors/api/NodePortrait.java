@@ -2,6 +2,7 @@ package lnhub.actors.api;
 
 import java.util.List;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.WrittenText;
 
 /**
  * What the node says of itself to everybody (BOLT 7, node_announcement).
@@ -11,8 +12,18 @@ import lnhub.protocol.units.Bytes;
  * @param addresses where others can connect to it, as host:port; IPv6 in brackets
  */
 public record NodePortrait(String alias, int rgbColor, List<String> addresses) {
+    public static final int MAX_ALIAS_BYTES = 32;
+
     public NodePortrait {
         addresses = List.copyOf(addresses);
+    }
+
+    /** @throws IllegalArgumentException if the alias cannot be announced, saying why */
+    public static String checkedAlias(String alias) {
+        if (alias.isEmpty()) {
+            throw new IllegalArgumentException("it is empty");
+        }
+        return WrittenText.checked(alias, MAX_ALIAS_BYTES);
     }
 
     /** The addresses as they are announced. @throws IllegalArgumentException naming the wrong one */

@@ -1,14 +1,13 @@
 package lnhub.actors.node;
 
-import java.nio.charset.StandardCharsets;
 import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.NodePortrait;
 import lnhub.actors.api.PortraitApi;
 import lnhub.actors.news.Feed;
+import lnhub.actors.services.Refusals;
 
 /** At first what the settings say, then what an operator has told one of the node's processes. */
 final class OwnPortrait implements PortraitApi {
-    private static final int MAX_ALIAS_BYTES = 32;
     /** All of an announcement must fit into one message, and who would try more? */
     private static final int MAX_ADDRESSES = 50;
 
@@ -30,9 +29,7 @@ final class OwnPortrait implements PortraitApi {
 
     @Override
     public void change(NodePortrait portrait) {
-        int length = portrait.alias().getBytes(StandardCharsets.UTF_8).length;
-        check(length > 0 && length <= MAX_ALIAS_BYTES,
-                "an alias has 1 to " + MAX_ALIAS_BYTES + " bytes, got " + length);
+        Refusals.read("the alias", portrait.alias(), NodePortrait::checkedAlias);
         check(portrait.addresses().size() <= MAX_ADDRESSES, "at most " + MAX_ADDRESSES + " addresses are announced");
         try {
             portrait.descriptors();

@@ -1,6 +1,5 @@
 package lnhub.actors.offer;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +32,7 @@ import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.onionmessage.MessageOnion;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.WrittenText;
 import lnhub.protocol.wire.MalformedMessage;
 import lnhub.protocol.wire.TlvStream;
 import org.slf4j.Logger;
@@ -198,8 +198,7 @@ public final class Offers implements OfferApi {
     }
 
     private static void checkText(String what, String text) {
-        Refusals.within("the length of " + what + " in bytes", text.getBytes(StandardCharsets.UTF_8).length, 0,
-                MAX_TEXT_BYTES);
+        Refusals.read(what, text, typed -> WrittenText.checked(typed, MAX_TEXT_BYTES));
     }
 
     @Override

@@ -28,6 +28,7 @@ import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.offer.Bolt12Invoice;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.units.WrittenText;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.MalformedMessage;
 
@@ -59,6 +60,11 @@ final class InvoiceCalls implements HoldInvoiceApi {
         Refusals.within("the amount in millisatoshi", request.amountMsat(), 0,
                 lnhub.protocol.invoice.Invoice.MAX_AMOUNT_MSAT);
         Refusals.within("the expiry in seconds", request.expiry().toSeconds(), 1, MAX_EXPIRY_SECONDS);
+        // Beside a description hash the memo is not written into the invoice.
+        if (request.descriptionHash().isEmpty()) {
+            Refusals.read("the memo", request.description(),
+                    memo -> WrittenText.checked(memo, lnhub.protocol.invoice.Invoice.MAX_FIELD_SIZE));
+        }
         int delta = request.finalCltvExpiryDelta().orElse(DEFAULT_FINAL_DELTA);
         Refusals.within("the final cltv_expiry_delta", delta, MIN_FINAL_DELTA, MAX_FINAL_DELTA);
         List<FallbackAddress> fallback = request.fallbackAddress().stream().map(address -> Refusals.read(

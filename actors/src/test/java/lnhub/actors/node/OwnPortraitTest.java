@@ -39,7 +39,8 @@ class OwnPortraitTest {
     void whatCannotBeAnnouncedIsRefused() {
         OwnPortrait portrait = new OwnPortrait(FIRST, feed);
         for (NodePortrait wrong : List.of(new NodePortrait("", 1, List.of()), new NodePortrait("ü".repeat(17), 1,
-                List.of()), new NodePortrait("hub", 1, List.of("300.1.1.1:9735")))) {
+                List.of()), new NodePortrait("hub", 1, List.of("300.1.1.1:9735")),
+                new NodePortrait("h\0b", 1, List.of()))) {
             assertThatThrownBy(() -> portrait.change(wrong)).isInstanceOf(Refused.class);
         }
         assertThat(portrait.now()).isEqualTo(FIRST);

@@ -286,6 +286,15 @@ class OperatorCallsTest {
     }
 
     @Test
+    void aMemoWithAControlCharacterIsRefused() throws Exception {
+        try (TestHub hub = new TestHub(folder)) {
+            assertRefused(hub.api.addInvoice(new NodeApi.AddInvoice(1_000, "tea\0", Optional.empty(),
+                    Optional.empty(), Duration.ofHours(1), OptionalInt.empty(), false, List.of(), Optional.empty())),
+                    Code.INVALID_ARGUMENT, "the memo: character 4 is U+0000");
+        }
+    }
+
+    @Test
     void aPaymentBecomesACompleteOrder() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
             hub.api.sendPayment(payment(TestStates.PEER, 1_000), new RecordedUpdates<>());
