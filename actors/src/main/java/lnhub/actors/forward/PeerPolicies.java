@@ -39,9 +39,6 @@ public record PeerPolicies(Graph graph, Function<ShortChannelId, Optional<Channe
         // With option_scid_alias a peer forwards over a private channel only by its alias (BOLT 2, "channel_ready").
         ShortChannelId id = ours.remoteAlias().filter(_ -> graph.channel(ours.shortChannelId()).isEmpty())
                 .orElse(ours.shortChannelId());
-        return update(ours).filter(update -> !Direction.isDisabled(update))
-                .map(update -> new HintedChannel(ours.peer(), Circle.OURSELVES, id, update.feeBaseMsat(),
-                        update.feeProportionalMillionths(), update.cltvExpiryDelta(), update.htlcMinimumMsat(),
-                        update.htlcMaximumMsat() < 0 ? Long.MAX_VALUE : update.htlcMaximumMsat()));
+        return update(ours).flatMap(update -> HintedChannel.of(ours.peer(), Circle.OURSELVES, id, update));
     }
 }

@@ -22,6 +22,7 @@ import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.onion.OnionBuilder;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.routing.path.DirectedChannel;
 
 /** The onion of an attempt (BOLT 4): the same order and attempt always give the same one. */
 final class AttemptOnion {
@@ -104,6 +105,21 @@ final class AttemptOnion {
             case Settlement.Rejected rejected ->
                     failed(attempt, 0, FailureMessage.decode(rejected.failure()).code(), atMs);
         };
+    }
+
+    /** With the channel_update of a node that did not forward the attempt. A blinded path has no such channel. */
+    static FailureUpdates withUpdate(FailureUpdates known, PaymentOrder order, AttemptStarted attempt,
+            Settlement settlement) {
+        if (!(settlement instanceof Settlement.Failed failed)) {
+            return known;
+        }
+        List<RouteHop> hops = attempt.hops();
+        int forwarders = hops.size() - (order.tailOf(hops).isPresent() ? 2 : 1);
+        return FailureOnion.unwrap(build(order, attempt).sharedSecrets(), failed.reason())
+                .filter(read -> read.hopIndex() < forwarders)
+                .map(read -> known.with(new DirectedChannel(hops.get(read.hopIndex() + 1).shortChannelId(),
+                        hops.get(read.hopIndex()).nodeId()), read.failure()))
+                .orElse(known);
     }
 
     private static AttemptFailed failed(AttemptStarted attempt, int source, int code, long atMs) {

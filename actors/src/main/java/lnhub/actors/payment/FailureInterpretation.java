@@ -7,6 +7,7 @@ import java.util.Set;
 import lnhub.actors.payment.PaymentEvent.AttemptFailed;
 import lnhub.actors.payment.RouteFinder.Avoided;
 import lnhub.actors.payment.RouteFinder.AvoidedChannel;
+import lnhub.actors.payment.RouteFinder.ShortDelta;
 import lnhub.actors.payment.RouteFinder.Underpaid;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
@@ -19,6 +20,7 @@ final class FailureInterpretation {
     /** Times the failures that a payment may have: parts that came back for want of others are no failures. */
     private static final int MOST_IN_ALL = 10;
     private static final int FEE_INSUFFICIENT = FailureMessage.UPDATE | 12;
+    private static final int INCORRECT_CLTV_EXPIRY = FailureMessage.UPDATE | 13;
     private static final int MPP_TIMEOUT = 23;
     private static final int INVALID_ONION_PAYLOAD = FailureMessage.PERM | 22;
 
@@ -26,6 +28,7 @@ final class FailureInterpretation {
     private final Set<PublicKey> nodes = new HashSet<>();
     private final Set<AvoidedChannel> channels = new HashSet<>();
     private final Set<Underpaid> underpaid = new HashSet<>();
+    private final Set<ShortDelta> shortDeltas = new HashSet<>();
 
     private FailureInterpretation(PublicKey self) {
         this.self = self;
@@ -62,14 +65,14 @@ final class FailureInterpretation {
     }
 
     /** Every failure excludes something of its route, so no route is tried twice. */
-    static Avoided avoided(PublicKey self, List<Attempt> attempts) {
+    static Avoided avoided(PublicKey self, List<Attempt> attempts, FailureUpdates updates) {
         FailureInterpretation lessons = new FailureInterpretation(self);
         for (Attempt attempt : attempts) {
             if (attempt.end().orElse(null) instanceof AttemptFailed failed) {
                 lessons.learn(attempt.start().hops(), failed);
             }
         }
-        return new Avoided(lessons.nodes, lessons.channels, lessons.underpaid);
+        return new Avoided(lessons.nodes, lessons.channels, lessons.underpaid, lessons.shortDeltas, updates);
     }
 
     /** The payee gives it back since other parts have not come. From anybody else that is a lie. */
@@ -97,6 +100,11 @@ final class FailureInterpretation {
             RouteHop out = hops.get(source);
             underpaid.add(new Underpaid(new DirectedChannel(out.shortChannelId(), in.nodeId()), out.amountMsat(),
                     in.amountMsat() - out.amountMsat()));
+        } else if (failed.code() == INCORRECT_CLTV_EXPIRY) {
+            RouteHop in = hops.get(source - 1);
+            RouteHop out = hops.get(source);
+            shortDeltas.add(new ShortDelta(new DirectedChannel(out.shortChannelId(), in.nodeId()),
+                    in.cltvExpiry() - out.cltvExpiry()));
         } else {
             avoidChannel(hops, source, failed.code());
         }

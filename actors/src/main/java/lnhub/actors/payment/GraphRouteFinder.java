@@ -116,11 +116,14 @@ public final class GraphRouteFinder implements RouteFinder {
             // The payee could hold the money for longer than the operator allows.
             return new Answer.None(PaymentFailure.NO_ROUTE);
         }
-        PathFinder finder = paths.get();
+        FailureUpdates updates = wanted.avoided().updates();
+        PathFinder current = paths.get();
+        PathFinder finder = current.following(updates.applyTo(current.graph()));
         PeerPolicies peers = new PeerPolicies(finder.graph(), peerUpdates);
         List<Ends> choices = order.destination().equals(nodeId) ? Ends.circular(order, local, ours, peers)
                 : List.of(Ends.of(order, local.stream().map(peers::firstHop).toList()));
-        List<Route> routes = choices.stream().map(ends -> new SplitSearch(finder, nodeId, wanted, routeDelta, ends,
+        List<Route> routes = choices.stream().map(updates::applyTo)
+                .map(ends -> new SplitSearch(finder, nodeId, wanted, routeDelta, ends,
                         penalties, route -> AttemptOnion.fits(order, hops(route, order))).run())
                 .filter(found -> !found.isEmpty()).findFirst().orElse(List.of());
         List<Path> paths = new ArrayList<>();

@@ -68,6 +68,8 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     /** A run that becomes durable together with its first attempt, unless somebody stops waiting for that. */
     private Optional<PaymentStarted> asked = Optional.empty();
     private boolean searching;
+    /** Of the latest run. They are not stored: after a restart their channels are avoided instead. */
+    private FailureUpdates updates = FailureUpdates.NONE;
     /** The number of the last record that it has read: while that is the last, a former host can still write. */
     private long read;
     private int barriersInARow;
@@ -176,6 +178,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         }
         return run(() -> {
             asked = Optional.of(pay.start(nowMs));
+            updates = FailureUpdates.NONE;
             watchers.add(pay.replyTo());
             search(state);
         });
@@ -222,7 +225,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
     }
 
     private RouteFinder.Wanted wanted(PaymentState state) {
-        return asked.map(RouteFinder.Wanted::all).orElseGet(() -> state.missing(ports.nodeId()));
+        return asked.map(RouteFinder.Wanted::all).orElseGet(() -> state.missing(ports.nodeId(), updates));
     }
 
     /** Whether it only waits for the parts that are still under way. */
@@ -345,6 +348,7 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
         long nowMs = ports.clock().millis();
         PaymentOrder order = asked.or(state::start).orElseThrow().order();
         AttemptFailed failed = AttemptOnion.read(order, attempt.start(), settlement, nowMs);
+        updates = AttemptOnion.withUpdate(updates, order, attempt.start(), settlement);
         return Effect().persist(state.failing(failed, ports.settings().maxAttempts())).thenRun(after -> {
             acknowledge.run();
             forgetOffer(failed.number());

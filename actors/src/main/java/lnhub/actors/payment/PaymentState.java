@@ -110,7 +110,7 @@ record PaymentState(Optional<PaymentStarted> start, List<PaymentStarted> earlier
     }
 
     /** What no attempt brings yet. */
-    RouteFinder.Wanted missing(PublicKey self) {
+    RouteFinder.Wanted missing(PublicKey self, FailureUpdates updates) {
         PaymentOrder order = start.orElseThrow().order();
         long amountMsat = order.amountMsat();
         long feeMsat = order.limits().maxFeeMsat();
@@ -119,7 +119,7 @@ record PaymentState(Optional<PaymentStarted> start, List<PaymentStarted> earlier
             feeMsat -= attempt.start().feeMsat();
         }
         return new RouteFinder.Wanted(order, amountMsat, feeMsat, order.limits().maxParts() - open().size(),
-                FailureInterpretation.avoided(self, attempts), start.get().untilMs());
+                FailureInterpretation.avoided(self, attempts, updates), start.get().untilMs());
     }
 
     boolean isOver(long nowMs) {

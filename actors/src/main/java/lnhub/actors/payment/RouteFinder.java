@@ -66,22 +66,28 @@ public interface RouteFinder {
         }
     }
 
-    record Avoided(Set<PublicKey> nodes, Set<AvoidedChannel> channels, Set<Underpaid> underpaid) {
+    record Avoided(Set<PublicKey> nodes, Set<AvoidedChannel> channels, Set<Underpaid> underpaid,
+            Set<ShortDelta> shortDeltas, FailureUpdates updates) {
         public static final Avoided NOTHING = new Avoided(Set.of(), Set.of());
 
         public Avoided {
             nodes = Set.copyOf(nodes);
             channels = Set.copyOf(channels);
             underpaid = Set.copyOf(underpaid);
+            shortDeltas = Set.copyOf(shortDeltas);
         }
 
         public Avoided(Set<PublicKey> nodes, Set<AvoidedChannel> channels) {
-            this(nodes, channels, Set.of());
+            this(nodes, channels, Set.of(), Set.of(), FailureUpdates.NONE);
         }
     }
 
     /** A node has answered fee_insufficient when it was offered {@code feeMsat} to forward {@code amountMsat}. */
     record Underpaid(DirectedChannel channel, long amountMsat, long feeMsat) {
+    }
+
+    /** A node has answered incorrect_cltv_expiry when it was offered a cltv_expiry_delta of {@code blocks}. */
+    record ShortDelta(DirectedChannel channel, long blocks) {
     }
 
     /**

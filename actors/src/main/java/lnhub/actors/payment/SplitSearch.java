@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import lnhub.actors.payment.RouteFinder.ShortDelta;
 import lnhub.actors.payment.RouteFinder.Underpaid;
 import lnhub.actors.payment.RouteFinder.Wanted;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.graph.Channel;
-import lnhub.routing.graph.Direction;
 import lnhub.routing.path.Avoid;
 import lnhub.routing.path.DirectedChannel;
 import lnhub.routing.path.FirstHop;
@@ -154,25 +154,29 @@ final class SplitSearch {
         Set<PublicKey> undiscounted = new HashSet<>();
         for (Underpaid underpaid : wanted.avoided().underpaid()) {
             undiscounted.add(underpaid.channel().from());
-            if (outboundFeeMsat(underpaid.channel(), underpaid.amountMsat()) <= underpaid.feeMsat()) {
+            if (terms(underpaid.channel()).anyMatch(terms -> underpaid.feeMsat() >= RelayPolicy.feeMsat(
+                    terms.feeBaseMsat(), terms.feeProportionalMillionths(), underpaid.amountMsat()))) {
                 // Neither a withdrawn discount nor a newer policy explains it, so it would be refused again.
                 banned.put(underpaid.channel(), Avoid.BANNED);
+            }
+        }
+        for (ShortDelta refused : wanted.avoided().shortDeltas()) {
+            if (terms(refused.channel()).anyMatch(terms -> refused.blocks() >= terms.cltvExpiryDelta())) {
+                banned.put(refused.channel(), Avoid.BANNED);
             }
         }
         return new Avoid(wanted.avoided().nodes(), banned, penalties.apply(amountMsat), undiscounted);
     }
 
-    /** The least that a search would now offer for the channel without a discount; 0 if it is not known. */
-    private long outboundFeeMsat(DirectedChannel over, long amountMsat) {
-        Stream<Long> announced = finder.graph().channel(over.shortChannelId())
-                .flatMap(channel -> channel.direction(channel.nodeId(0).equals(over.from()) ? 0 : 1))
-                .map(Direction::update).map(update ->
-                        RelayPolicy.feeMsat(update.feeBaseMsat(), update.feeProportionalMillionths(), amountMsat))
-                .stream();
-        Stream<Long> hinted = ends.hints().stream()
-                .filter(hint -> new DirectedChannel(hint.shortChannelId(), hint.from()).equals(over))
-                .map(hint -> RelayPolicy.feeMsat(hint.feeBaseMsat(), hint.feeProportionalMillionths(), amountMsat));
-        return Stream.concat(announced, hinted).min(Long::compare).orElse(0L);
+    /** The terms that a search may now use for the channel: the graph's, and those of hints. */
+    private Stream<HintedChannel> terms(DirectedChannel over) {
+        Stream<HintedChannel> announced = finder.graph().channel(over.shortChannelId()).flatMap(channel -> {
+            int direction = channel.nodeId(0).equals(over.from()) ? 0 : 1;
+            return channel.direction(direction).flatMap(known -> HintedChannel.of(over.from(),
+                    channel.nodeId(1 - direction), over.shortChannelId(), known.update()));
+        }).stream();
+        return Stream.concat(announced, ends.hints().stream()
+                .filter(hint -> new DirectedChannel(hint.shortChannelId(), hint.from()).equals(over)));
     }
 
     private void take(Route route) {

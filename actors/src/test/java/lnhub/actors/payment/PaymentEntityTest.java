@@ -12,6 +12,7 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.units.Bytes;
+import lnhub.routing.path.DirectedChannel;
 import org.junit.jupiter.api.Test;
 
 /** What a payment does and what it learns from failures (BOLT 4, "Receiving Failure Codes"). */
@@ -151,6 +152,13 @@ class PaymentEntityTest extends PaymentHarness {
     void theChannelAfterTheFailingHopIsAvoided() {
         assertThat(lessonOf(3, 1, new FailureMessage.UnknownNextPeer()))
                 .isEqualTo(new Avoided(Set.of(), Set.of(avoid(route, 2))));
+    }
+
+    @Test
+    void theNextSearchGetsTheUpdateOfAFailure() {
+        Bytes update = TestChannels.signedUpdate(route.keys().get(1), route.shortChannelId(2), 1, 2_000, 40);
+        assertThat(lessonOf(3, 1, new FailureMessage.FeeInsufficient(AMOUNT, update)).updates().byChannel())
+                .containsOnlyKeys(new DirectedChannel(route.shortChannelId(2), route.nodeId(1)));
     }
 
     @Test

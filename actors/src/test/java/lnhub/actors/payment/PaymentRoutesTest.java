@@ -13,7 +13,9 @@ import lnhub.actors.payment.PaymentEvent.AttemptStarted;
 import lnhub.actors.rpc.TestStates;
 import lnhub.protocol.blinding.BlindedTail;
 import lnhub.protocol.blinding.PaymentPath;
+import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes;
@@ -22,6 +24,7 @@ import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.graph.Graph;
+import lnhub.routing.path.DirectedChannel;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,11 +38,13 @@ class PaymentRoutesTest {
     private static final long AMOUNT = 50_000_000;
     private static final int FEE_INSUFFICIENT = FailureMessage.UPDATE | 12;
     private static final PublicKey SHOP = TestStates.key(7);
+    private static final PrivateKey FORWARDER = Fixtures.key(88);
 
     private final NodeChannels channels = new NodeChannels(new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE));
     private final Map<ShortChannelId, ChannelUpdate> heard = new HashMap<>();
     private final List<Attempt> attempts = new ArrayList<>();
     private Graph graph = Graph.EMPTY;
+    private FailureUpdates updates = FailureUpdates.NONE;
     private final GraphRouteFinder finder = new GraphRouteFinder(TestStates.NODE, () -> graph, channels,
             id -> Optional.ofNullable(heard.get(id)), () -> 500, _ -> Map.of(), Runnable::run);
 
@@ -59,7 +64,8 @@ class PaymentRoutesTest {
     /** Empty if there is no route. */
     private List<AttemptStarted> find(PaymentOrder order) {
         RouteFinder.Answer answer = finder.find(new RouteFinder.Wanted(order, AMOUNT, order.limits().maxFeeMsat(), 16,
-                FailureInterpretation.avoided(TestStates.NODE, attempts), 0)).toCompletableFuture().join();
+                FailureInterpretation.avoided(TestStates.NODE, attempts, updates), 0))
+                .toCompletableFuture().join();
         return !(answer instanceof RouteFinder.Answer.Found found) ? List.of() : found.paths().stream()
                 .map(path -> new AttemptStarted(1, path.channel(), path.hops(), TestStates.bytes32(4), 0)).toList();
     }
@@ -91,6 +97,68 @@ class PaymentRoutesTest {
             failAtThePeer(attempt, FEE_INSUFFICIENT);
         }
         assertThat(find(order)).isEmpty();
+    }
+
+    /** Our peer forwards to a node that forwards to the shop, for 1,000 msat and 40 blocks as far as we know. */
+    private PaymentOrder overTheForwarder(boolean hinted) {
+        graph = graph.with(TestChannels.between(TestStates.id(8), TestStates.PEER, FORWARDER.publicKey(), 0,
+                InboundFee.NONE));
+        if (!hinted) {
+            graph = graph.with(TestChannels.between(TestStates.id(9), FORWARDER.publicKey(), SHOP, 1_000,
+                    InboundFee.NONE));
+        }
+        return new PaymentOrder(TestStates.bytes32(1), TestStates.bytes32(2), SHOP, AMOUNT, 40, Optional.empty(),
+                Optional.empty(), !hinted ? List.of() : List.of(new RoutingHint(List.of(
+                        new RoutingHint.Hop(FORWARDER.publicKey(), TestStates.id(9), 1_000, 0, 40)))),
+                Optional.empty(), new PaymentOrder.Limits(5_000, 2_016, 60_000, List.of()));
+    }
+
+    private void failAtTheForwarder(AttemptStarted attempt, FailureMessage failure) {
+        attempts.add(new Attempt(attempt, Optional.of(new PaymentEvent.AttemptFailed(1, 2, failure.code(), 0))));
+        updates = updates.with(new DirectedChannel(TestStates.id(9), FORWARDER.publicKey()), failure);
+    }
+
+    private static Bytes update(PrivateKey signer, int channel, long timestamp, long baseMsat, int delta) {
+        return TestChannels.signedUpdate(signer, TestStates.id(channel), timestamp, baseMsat, delta);
+    }
+
+    private static FailureMessage fee(Bytes update) {
+        return new FailureMessage.FeeInsufficient(AMOUNT, update);
+    }
+
+    static Stream<Arguments> failuresWithUpdates() {
+        FailureMessage dearer = fee(update(FORWARDER, 9, 2, 3_000, 40));
+        FailureMessage slower = new FailureMessage.IncorrectCltvExpiry(0, update(FORWARDER, 9, 2, 1_000, 144));
+        return Stream.of(
+                Arguments.of("a higher fee", false, List.of(dearer), List.of("3000 msat, 40 blocks")),
+                Arguments.of("a higher fee than the hint's", true, List.of(dearer), List.of("3000 msat, 40 blocks")),
+                Arguments.of("a higher delta", false, List.of(slower), List.of("1000 msat, 144 blocks")),
+                Arguments.of("a higher delta than the hint's", true, List.of(slower), List.of("1000 msat, 144 blocks")),
+                Arguments.of("above the fee limit", true, List.of(fee(update(FORWARDER, 9, 2, 5_001, 40))), List.of()),
+                Arguments.of("no newer than the graph's", false, List.of(fee(update(FORWARDER, 9, 1, 3_000, 40))),
+                        List.of()),
+                Arguments.of("signed by another node", true, List.of(fee(update(Fixtures.key(9), 9, 2, 3_000, 40))),
+                        List.of()),
+                Arguments.of("for another channel", true, List.of(fee(update(FORWARDER, 7, 2, 3_000, 40))), List.of()),
+                Arguments.of("unreadable", true, List.of(fee(Bytes.fromHex("0102"))), List.of()),
+                Arguments.of("raised once more", true, List.of(dearer, fee(update(FORWARDER, 9, 3, 3_001, 40))),
+                        List.of()),
+                Arguments.of("the new delta is refused too", true, List.of(slower, slower), List.of()));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("failuresWithUpdates")
+    void aFailuresUpdateIsUsedForThatPayment(String name, boolean hinted, List<FailureMessage> failures,
+            List<String> retry) {
+        PaymentOrder order = overTheForwarder(hinted);
+        failures.forEach(failure -> failAtTheForwarder(find(order).getFirst(), failure));
+
+        assertThat(find(order)).map(it -> it.feeMsat() + " msat, "
+                + (it.hops().get(1).cltvExpiry() - it.hops().get(2).cltvExpiry()) + " blocks").isEqualTo(retry);
+
+        attempts.clear();
+        updates = FailureUpdates.NONE;
+        assertThat(find(order)).as("another payment").extracting(AttemptStarted::feeMsat).containsExactly(1_000L);
     }
 
     /** From our peer on. @param bytes of its encrypted data */

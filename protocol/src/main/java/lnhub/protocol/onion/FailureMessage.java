@@ -129,6 +129,11 @@ public sealed interface FailureMessage {
         return (code() & UPDATE) != 0;
     }
 
+    /** Empty also for a failure that has no such field. */
+    default Bytes channelUpdate() {
+        return Bytes.EMPTY;
+    }
+
     /** The code, then its data. */
     default Bytes encode() {
         return FailureMessageCodec.encode(this);

@@ -1,7 +1,10 @@
 package lnhub.routing.path;
 
+import java.util.Optional;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.ChannelUpdate;
+import lnhub.routing.graph.Direction;
 
 /**
  * A channel that an invoice tells of (BOLT 11, field {@code r}): one entry and the node the next one starts at.
@@ -25,6 +28,14 @@ public record HintedChannel(
     public HintedChannel(PublicKey from, PublicKey to, ShortChannelId shortChannelId, long feeBaseMsat,
             long feeProportionalMillionths, int cltvExpiryDelta) {
         this(from, to, shortChannelId, feeBaseMsat, feeProportionalMillionths, cltvExpiryDelta, 0, Long.MAX_VALUE);
+    }
+
+    /** With the terms of a channel_update; empty if that disables the channel. */
+    public static Optional<HintedChannel> of(PublicKey from, PublicKey to, ShortChannelId shortChannelId,
+            ChannelUpdate update) {
+        return Direction.isDisabled(update) ? Optional.empty() : Optional.of(new HintedChannel(from, to,
+                shortChannelId, update.feeBaseMsat(), update.feeProportionalMillionths(), update.cltvExpiryDelta(),
+                update.htlcMinimumMsat(), update.htlcMaximumMsat() < 0 ? Long.MAX_VALUE : update.htlcMaximumMsat()));
     }
 
     /** @throws IllegalArgumentException when a number does not fit its field */
