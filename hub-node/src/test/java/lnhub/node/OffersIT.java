@@ -98,7 +98,10 @@ class OffersIT {
         Map.of("payoffer " + brief, "the offer expired at", "payoffer " + any, "no amount",
                 "payoffer --amt_msat 999 " + any, "the issuer refuses: the amount must be at least 1000 msat",
                 "decodeoffer " + any.substring(0, any.length() - 8), "not an offer",
-                "payoffer " + bob.invoice("--amt 1"), "payinvoice", "payinvoice " + any, "payoffer")
+                "payoffer " + bob.invoice("--amt 1"), "payinvoice", "payinvoice " + any, "payoffer",
+                "addoffer --description te\0a", "the description: character 3 is U+0000",
+                "addoffer --issuer b\u202eob", "the issuer: character 2 is U+202E",
+                "payoffer --amt 1 --payer_note a\0b " + any, "the payer's note: character 2 is U+0000")
                 .forEach((line, cause) -> {
                     Cli.Result result = alice.run(line);
                     assertThat(result.status()).as(line).isOne();
@@ -128,8 +131,13 @@ class OffersIT {
         JsonNode offer = Cli.ask(cluster, "addoffer --amt 5 --description cake");
         String text = offer.path("offer").asText();
         alice.ask("payoffer " + text);
+        FetchInvoiceResponse fetched;
+        try (NodeClient client = HubBetween.client(alice.node())) {
+            fetched = client.offers().fetchInvoice(FetchInvoiceRequest.newBuilder().setOffer(text).build());
+        }
         Cli.ask(cluster, "disableoffer " + offer.path("offer_id").asText());
 
+        assertThat(alice.run("payinvoice " + fetched.getInvoice()).status()).as("an invoice from before").isOne();
         assertThat(alice.run("payoffer " + text).err()).contains("disabled");
         assertThat(Cli.ask(cluster, "listoffers").path("offers"))
                 .map(each -> each.at("/decoded/description").asText() + " " + each.path("disabled").asBoolean())

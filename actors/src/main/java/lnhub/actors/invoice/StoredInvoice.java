@@ -44,6 +44,12 @@ public record StoredInvoice(Bytes32 paymentHash, Optional<Bytes32> preimage, Byt
                 minFinalCltvExpiryDelta, paymentRequest, memo);
     }
 
+    /** The same, but expired by any process's clock. */
+    public StoredInvoice expired() {
+        return new StoredInvoice(paymentHash, preimage, paymentSecret, amountMsat, 0, 0, minFinalCltvExpiryDelta,
+                paymentRequest, memo);
+    }
+
     public boolean isKeysend() {
         return paymentRequest.isEmpty();
     }

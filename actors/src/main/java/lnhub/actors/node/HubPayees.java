@@ -22,8 +22,9 @@ record HubPayees(Invoices invoices, OfferInvoices ofOffers, Payments payments, C
     @Override
     public void deliver(ChannelRef channel, Effect.Deliver delivery) {
         ShortChannelId name = channels.get(channel).map(NodeChannel::shortChannelId).orElse(UNNAMED);
-        ofOffers.of(delivery).ifPresentOrElse(
-                invoice -> invoices.receive(invoice, channel, delivery, chain.likelyHeight(), chain.height(), name),
+        // If the database does not answer, the channel delivers the HTLC again.
+        ofOffers.of(delivery).ifPresentOrElse(found -> found.thenAccept(invoice ->
+                        invoices.receive(invoice, channel, delivery, chain.likelyHeight(), chain.height(), name)),
                 () -> invoices.receive(channel, delivery, chain.likelyHeight(), chain.height(), name));
     }
 

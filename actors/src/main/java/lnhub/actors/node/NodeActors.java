@@ -260,8 +260,10 @@ public final class NodeActors {
         new LedgerBackfill(outside.database(), codec).run();
         this.ledger = ledger(codec);
         InvoiceIssuer issuer = new InvoiceIssuer(settings.network(), nodeSigner, secrets);
-        this.offerInvoices = new OfferInvoices(seed.secret("invoices of offers on " + settings.chainHash()), issuer,
+        Offers.Store ownOffers = new Offers.Store(new OwnOffers(outside.database()), tables.blocking(),
                 () -> AkkaKryoSerializer.registry(system).clusterVersion().allows(2));
+        this.offerInvoices = new OfferInvoices(seed.secret("invoices of offers on " + settings.chainHash()), issuer,
+                () -> AkkaKryoSerializer.registry(system).clusterVersion().allows(2), ownOffers);
         this.invoices = Invoices.start(system, issuer,
                 this::tell, settings.clock(), ledger.invoiced(), view -> feeds.tell(view, ledger.invoiced()));
         this.experience = LearnedPairs.open(outside.database(), system.dispatchers().lookup(ASKING), settings.clock());
@@ -283,9 +285,7 @@ public final class NodeActors {
         this.offers = new Offers(settings.chainHash(), seed.secret("offers"), offerInvoices,
                 new OwnPaths(new Messenger(entrances, onionMessages, secrets), graph::peerUpdate,
                         () -> !portrait.now().addresses().isEmpty(), outside.view()::height),
-                new Offers.Store(new OwnOffers(outside.database()), tables.blocking(),
-                        () -> AkkaKryoSerializer.registry(system).clusterVersion().allows(2)),
-                settings.clock(), system.executionContext())
+                ownOffers, settings.clock(), system.executionContext())
                 .listening(Feed.shared(system, "replies-of-issuers", IssuerReply.class, codec));
         WalletShare share = new WalletShare(directory, settings.channels().claimReserveSat(),
                 settings.network() == InvoiceNetwork.REGTEST).among(open.size());

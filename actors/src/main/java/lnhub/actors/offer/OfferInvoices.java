@@ -6,6 +6,7 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import lnhub.actors.invoice.InvoiceIssuer;
@@ -29,18 +30,22 @@ import lnhub.protocol.wire.WireWriter;
  * @param key the same in all processes
  * @param inParts whether all processes can take a payment in parts
  */
-public record OfferInvoices(Bytes32 key, InvoiceIssuer issuer, BooleanSupplier inParts) {
+public record OfferInvoices(Bytes32 key, InvoiceIssuer issuer, BooleanSupplier inParts, Offers.Store store) {
     /** Paid invoices are stored: strangers could fill the disk for less. */
     static final long LEAST_MSAT = 1_000;
     private static final int FINAL_CLTV_DELTA = 80;
     /** It travels in the payer's onion, beside the route. */
     private static final int MAX_MEMO_BYTES = 128;
+    /** A path_id begins with so much of its offer's id, and random bytes fill that up to 32. */
+    private static final int OFFER_ID_BYTES = 16;
     private static final int FIXED_BYTES = Bytes32.SIZE + 2 * Long.BYTES;
 
     /** Signed. @param paths to this node, for a path_id and the blocks that it asks for */
     Bytes write(InvoiceRequest request, long amountMsat, long nowSeconds,
             BiFunction<Bytes, Integer, List<PaymentPath>> paths) {
-        Bytes pathId = new WireWriter(FIXED_BYTES).bytes(issuer.secrets().next()).u64(amountMsat).u64(nowSeconds)
+        Bytes pathId = new WireWriter(FIXED_BYTES).bytes(request.offer().id().toBytes().slice(0, OFFER_ID_BYTES))
+                .bytes(issuer.secrets().next().toBytes().slice(OFFER_ID_BYTES, Bytes32.SIZE))
+                .u64(amountMsat).u64(nowSeconds)
                 .bytes(Bolt12Invoice.description(request.offer(), MAX_MEMO_BYTES).getBytes(StandardCharsets.UTF_8))
                 .toBytes();
         return issuer.signer().signBolt12Invoice(Bolt12Invoice.unsigned(request, paths.apply(pathId, FINAL_CLTV_DELTA),
@@ -52,11 +57,16 @@ public record OfferInvoices(Bytes32 key, InvoiceIssuer issuer, BooleanSupplier i
         return Hashes.hmacSha256(key.unsafeArray(), pathId.unsafeArray());
     }
 
-    /** The invoice that an HTLC is for, if it is one of these. */
-    public Optional<StoredInvoice> of(Effect.Deliver delivery) {
+    /**
+     * The invoice that an HTLC is for, if it is one of these. That of a disabled offer counts as expired: its entity
+     * then records the refusal, and still gives the preimage again to an HTLC that had it before.
+     */
+    public Optional<CompletionStage<StoredInvoice>> of(Effect.Deliver delivery) {
         return delivery.payload().paymentMetadata().filter(pathId -> pathId.length() >= FIXED_BYTES
                 && MessageDigest.isEqual(Hashes.sha256(preimage(pathId).unsafeArray()).unsafeArray(),
-                        delivery.paymentHash().unsafeArray())).map(this::stored);
+                        delivery.paymentHash().unsafeArray())).map(pathId -> store.blocking()
+                .ask(() -> store.table().isDisabled(pathId.slice(0, OFFER_ID_BYTES)))
+                .thenApply(disabled -> disabled ? stored(pathId).expired() : stored(pathId)));
     }
 
     /** In the operator's list it is like any other, with a BOLT 11 text that nobody was given. */

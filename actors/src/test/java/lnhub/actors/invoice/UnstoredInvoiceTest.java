@@ -13,6 +13,7 @@ import lnhub.protocol.onion.HopPayload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The invoice of an offer comes with its HTLC, and is stored only if that pays it. */
 class UnstoredInvoiceTest extends InvoiceHarness {
@@ -60,6 +61,24 @@ class UnstoredInvoiceTest extends InvoiceHarness {
         crash();
 
         assertThat(deliver(AMOUNT, AMOUNT, Fixtures.HEIGHT)).isInstanceOf(Settlement.Rejected.class);
+    }
+
+    @Test
+    void whatHadItsPreimageKeepsItWhenTheOfferIsDisabled() {
+        deliver(AMOUNT, AMOUNT, Fixtures.HEIGHT);
+        invoice = invoice.expired();
+        assertThat(deliver(AMOUNT, AMOUNT, Fixtures.HEIGHT)).isEqualTo(new Settlement.Fulfilled(preimage));
+    }
+
+    /** An earlier delivery, which found the offer enabled, can arrive later. */
+    @ParameterizedTest
+    @ValueSource(longs = {AMOUNT, AMOUNT / 2})
+    void whatWasRefusedForADisabledOfferStaysRefused(long amountMsat) {
+        StoredInvoice enabled = invoice;
+        invoice = enabled.expired();
+        assertThat(deliver(amountMsat, AMOUNT, Fixtures.HEIGHT)).isInstanceOf(Settlement.Rejected.class);
+        invoice = enabled;
+        assertThat(deliver(amountMsat, AMOUNT, Fixtures.HEIGHT)).isInstanceOf(Settlement.Rejected.class);
     }
 
     @ParameterizedTest

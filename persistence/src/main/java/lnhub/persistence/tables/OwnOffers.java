@@ -2,9 +2,11 @@ package lnhub.persistence.tables;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /** The BOLT 12 offers that this node has made. */
@@ -37,6 +39,15 @@ public final class OwnOffers {
 
     public Optional<Row> find(Bytes32 id) throws SQLException {
         return Sql.query(dataSource, SELECT + "offer_id = ?", OwnOffers::read, id.unsafeArray()).stream().findFirst();
+    }
+
+    /** @param idStart the first bytes of an offer's id */
+    public boolean isDisabled(Bytes idStart) throws SQLException {
+        byte[] first = Arrays.copyOf(idStart.unsafeArray(), Bytes32.SIZE);
+        byte[] last = first.clone();
+        Arrays.fill(last, idStart.length(), last.length, (byte) 0xFF);
+        return !Sql.query(dataSource, "SELECT 1 FROM own_offer WHERE offer_id BETWEEN ? AND ? AND disabled",
+                _ -> true, first, last).isEmpty();
     }
 
     /** @param after the number of the last row of the page before; 0 for the first page */
