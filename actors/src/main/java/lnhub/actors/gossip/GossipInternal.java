@@ -84,6 +84,10 @@ sealed interface GossipInternal extends GossipCommand {
     record Tick() implements GossipInternal {
     }
 
+    /** The first channel_update of a public channel has waited long enough for its announcement. */
+    record FirstUpdateDue(ShortChannelId shortChannelId) implements GossipInternal {
+    }
+
     /** The channel has been unusable for as long as we hide it. */
     record DisableDue(ShortChannelId shortChannelId) implements GossipInternal {
     }

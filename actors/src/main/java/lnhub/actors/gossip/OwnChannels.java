@@ -1,6 +1,7 @@
 package lnhub.actors.gossip;
 
 import akka.actor.typed.javadsl.TimerScheduler;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,8 @@ import lnhub.routing.graph.Graph;
 
 /** Speaks for our channels (BOLT 7, "The channel_update Message"): to the peer at once, to the others by publishing. */
 final class OwnChannels {
+    static final Duration ANNOUNCEMENT_WAIT = Duration.ofSeconds(5);
+
     private final GossipServices services;
     private final TimerScheduler<GossipCommand> timers;
     private final Supplier<Graph> graph;
@@ -118,6 +121,7 @@ final class OwnChannels {
     private void settle(OwnChannel channel, boolean reconnected) {
         LocalChannelUpdate now = channel.local();
         if (!channel.isSilent()) {
+            holdFirstUpdate(channel);
             Optional<ChannelUpdate> renewed = channel.renewed(services, channel.staysEnabled());
             renewed.ifPresent(update -> say(channel, update));
             if (renewed.isEmpty() && reconnected) {
@@ -131,6 +135,30 @@ final class OwnChannels {
         }
     }
 
+    /**
+     * At six confirmations a channel gets ready and is announced at once. With option_scid_alias lnd then deletes its
+     * edge and adds it again. If our update arrives in between, lnd rejects all later ones until it restarts. Its
+     * announcement_signatures come after that.
+     */
+    private void holdFirstUpdate(OwnChannel channel) {
+        ShortChannelId id = channel.local().shortChannelId();
+        if (channel.update().isEmpty() && channel.isAnnounced() && channel.local().alias().isPresent()
+                && graph.get().channel(id).isEmpty()) {
+            GossipInternal.FirstUpdateDue due = new GossipInternal.FirstUpdateDue(id);
+            timers.startSingleTimer(due, due, ANNOUNCEMENT_WAIT);
+        }
+    }
+
+    private boolean isHeld(ShortChannelId id) {
+        return timers.isTimerActive(new GossipInternal.FirstUpdateDue(id));
+    }
+
+    void sendFirstUpdate(ShortChannelId id) {
+        timers.cancel(new GossipInternal.FirstUpdateDue(id));
+        Optional.ofNullable(channels.get(id))
+                .ifPresent(channel -> channel.update().ifPresent(update -> tellPeer(channel, update)));
+    }
+
     private void disableLater(ShortChannelId id) {
         timers.startSingleTimer(id, new GossipInternal.DisableDue(id), services.limits().disableDelay());
     }
@@ -142,6 +170,9 @@ final class OwnChannels {
             return;
         }
         channel.announced();
+        if (isHeld(shortChannelId)) {
+            sendFirstUpdate(shortChannelId);
+        }
         if (!channel.isSilent()) {
             channel.renewed(services, channel.staysEnabled())
                     .ifPresentOrElse(update -> say(channel, update), () -> channel.update().ifPresent(publish));
@@ -319,7 +350,7 @@ final class OwnChannels {
      * only by its own id.
      */
     private void tellPeer(OwnChannel channel, ChannelUpdate update) {
-        channel.local().connection().ifPresent(to -> {
+        channel.local().connection().filter(_ -> !isHeld(update.shortChannelId())).ifPresent(to -> {
             // Our own alias, by which a zero-conf channel goes at first, is no name for this (BOLT 7).
             if (!channel.local().goesByAlias()) {
                 to.tell(new ConnectionCommand.Send(update));

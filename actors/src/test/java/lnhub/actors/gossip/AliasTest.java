@@ -2,6 +2,8 @@ package lnhub.actors.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.ChannelParams;
@@ -115,9 +117,33 @@ class AliasTest extends GossipFixture {
         long before = updates(alice.settled()).getLast().timestamp();
         zeroConf(ID, THEIRS, announced);
         us.gossip.tell(new GossipCommand.LocalChannelClosed(UNCONFIRMED));
-        assertThat(updates(alice.settled())).isNotEmpty().allMatch(update -> update.timestamp() > before);
+        List<ChannelUpdate> told = new ArrayList<>(updates(alice.settled()));
+        passes(OwnChannels.ANNOUNCEMENT_WAIT);
+        told.addAll(updates(alice.settled()));
+        assertThat(told).isNotEmpty().allMatch(update -> update.timestamp() > before);
         assertThat(us.graph.peerUpdate(ID)).map(RelayPolicy::of).contains(Party.POLICY);
         assertThat(us.graph.peerUpdate(UNCONFIRMED)).isEmpty();
+    }
+
+    /** lnd rejects all our updates of a channel after one that arrived while it was announcing it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theFirstUpdateOfAPublicChannelWaitsForItsAnnouncement(boolean peerAnnounces) {
+        us.gossip.tell(new GossipCommand.LocalChannelUpdate(REF, ID, Optional.of(THEIRS), A.id(), Party.CAPACITY_SAT,
+                true, true, Party.POLICY, Optional.of(alice.connection())));
+        assertThat(updates(alice.settled())).isEmpty();
+
+        if (peerAnnounces) {
+            us.announces(ID, A);
+        } else {
+            passes(OwnChannels.ANNOUNCEMENT_WAIT);
+        }
+
+        List<ChannelUpdate> told = new ArrayList<>();
+        kit.createTestProbe().awaitAssert(Duration.ofSeconds(60), () -> {
+            told.addAll(updates(alice.settled()));
+            return assertThat(told).extracting(ChannelUpdate::shortChannelId).containsOnly(ID);
+        });
     }
 
     private void zeroConf(ShortChannelId id, ShortChannelId alias, boolean announced) {
