@@ -11,7 +11,7 @@ groups:
           action: >-
             Start the process again; the end of its log says why it has ended. If it runs, look whether the address, the
             certificate and the macaroon in prometheus.yml are right. While no process of a node runs, a peer could take
-            what is yours: that must not last as long as the to-self-delay of your channels, a day by default.
+            what is yours: that must not last as long as the to-self-delay of your channels, five days by default.
 
       - alert: HubChainSilent
         expr: time() - hub_chain_heard_timestamp_seconds > 600

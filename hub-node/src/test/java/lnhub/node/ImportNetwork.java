@@ -225,16 +225,19 @@ final class ImportNetwork implements AutoCloseable {
         await(opener + " and " + other + " to be connected", () -> opener.api().isConnected(other.nodeId())
                 && other.api().isConnected(opener.nodeId()));
         String funding = opening.get();
-        confirm(funding, () -> isUsable(opener, other, funding) && isUsable(other, opener, funding));
+        await("the funding transaction", () -> chain.isUnspent(funding));
+        // In two steps: with option_scid_alias, lnd may miss the peer's update if six blocks come at once.
+        mine(3);
+        await(funding + " to be usable", () -> isUsable(opener, other, funding) && isUsable(other, opener, funding));
+        mine(3);
         return funding;
     }
 
-    /** In two steps: with option_scid_alias, lnd may miss the peer's update if six blocks come at once. */
+    /** A channel of the hub. */
     void confirm(String funding, BooleanSupplier usable) {
         await("the funding transaction", () -> chain.isUnspent(funding));
-        mine(3);
+        mine(TestNetwork.DEPTH);
         await(funding + " to be usable", usable);
-        mine(3);
     }
 
     private static boolean isUsable(PeerProcess node, PeerProcess other, String funding) {

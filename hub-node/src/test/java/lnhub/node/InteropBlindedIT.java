@@ -125,11 +125,9 @@ class InteropBlindedIT {
         // lnd begins no blinded path at a node with one channel.
         carol.open(hub, CAPACITY_SAT, CAPACITY_SAT / 2);
         carol.open(hub, CAPACITY_SAT, CAPACITY_SAT / 2);
-        // With six blocks at once lnd may refuse our updates of its channel from then on, see interop.md.
-        mine(3);
+        mine(TestNetwork.DEPTH);
         Await.until("the channels to open", WITHIN, () -> channelsOfTheHub().size() == 3
                 && lnd.get("/v1/graph?include_unannounced=true").findValues("time_lock_delta").size() >= 2);
-        mine(3);
     }
 
     private void zeroConfOfCoreLightning() {

@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import lnhub.node.NodeFile;
 import lnhub.node.config.NodeConfig.JournalKind;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.sweep.SweepPromise;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class NodeConfigTest {
     private static final String CHAIN = "hub.chain { user = u, password = hunter2 }\n";
@@ -39,6 +41,15 @@ class NodeConfigTest {
         assertThat(config.relay()).isEqualTo(new NodeConfig.Relay(1_000, 100, 80, 1, false));
         assertThat(config.channel().maxAcceptedHtlcs()).isEqualTo(240);
         assertThat(config.journal().kind()).isEqualTo(JournalKind.H2);
+    }
+
+    /** A day's outage must not let a breach stand, nor a reorganisation of three blocks undo a funding or a splice. */
+    @ParameterizedTest
+    @EnumSource(Networks.class)
+    void newChannelsHaveADelayOfFiveDaysAndADepthOfSix(Networks network) {
+        ChannelPolicy policy = network.settings(of(CHAIN)).channels();
+        assertThat(policy.toSelfDelay()).isEqualTo(720).isLessThanOrEqualTo(policy.maxToSelfDelay());
+        assertThat(policy.minimumDepth()).isEqualTo(6);
     }
 
     @Test

@@ -27,7 +27,8 @@ import org.bitcoinj.base.SegwitAddress;
 /** The first and the last chapters: money on the chain, channels opened, channels closed. */
 final class ChannelSteps {
     private static final int COINBASE_MATURITY = 100;
-    private static final int CHANNEL_BLOCKS = 3;
+    /** The default minimum-depth, at which a channel is also announced (BOLT 7). */
+    private static final int CHANNEL_BLOCKS = 6;
     /** After which a close is final. */
     private static final int BURIED_BLOCKS = 6;
     /** Pays to the hash of nothing that anybody knows: rewards that no node is to get. */
@@ -114,8 +115,6 @@ final class ChannelSteps {
         mine(CHANNEL_BLOCKS);
         awaitActive();
         network.nodes().forEach(node -> story.tell(node.alias() + " lists " + channels(node) + " active"));
-        // BOLT 7, announcement_signatures: only with six confirmations.
-        mine(CHANNEL_BLOCKS);
         int edges = options.aliceChannels() + 2 * options.spokeChannels();
         for (DemoNode node : network.nodes()) {
             await.until("gossip to reach " + node.alias(), () -> knownEdges(node) == edges);

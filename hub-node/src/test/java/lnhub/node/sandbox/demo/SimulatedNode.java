@@ -47,7 +47,7 @@ import lnhub.protocol.wire.Features;
 
 /** One node of a {@link SimulatedNetwork}: what the story asks for, and nothing else. */
 final class SimulatedNode implements NodeApi {
-    private static final int CONFIRMATIONS = 3;
+    private static final int CONFIRMATIONS = 6;
     private static final int ANNOUNCED = 6;
     private static final Instant TIME = Instant.ofEpochSecond(1_700_000_000);
 

@@ -50,6 +50,10 @@ class PenaltySweepTest {
             row("a penalty after an outage is not given to miners", wallet(2, 1_000_000).away(1, 72)
                     .channel(c -> c.incoming(1, 1_000_000, 30).breach(0).peerPaysForIt()))
                     .paysAtMost(30_000),
+            row("the default delay outlasts an outage of 648 blocks, and estimates that are wrong then",
+                    wallet(2, 1_000_000).toSelfDelay(720).away(1, 648).fees(600, 100, 2)
+                    .channel(c -> c.incoming(1, 1_000_000, 30).breach(0).peerPaysForIt()))
+                    .paysAtMost(60_000),
             row("the child of a revoked commitment that no block takes stops at its budget",
                     wallet(2, 5_000_000).fees(0, 10_000, 20).fees(40, 20)
                     .channel(c -> c.incoming(1, 100_000, 24).breach(0).peerIsGone())),

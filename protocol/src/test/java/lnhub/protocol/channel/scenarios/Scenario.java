@@ -38,6 +38,8 @@ public final class Scenario {
     int walletEmptiedAt = NEVER;
     int walletAwayFrom = NEVER;
     int walletAwayUntil = NEVER;
+    /** What the hub asks of its peers. Unless a row says otherwise, the shortest that the promise is tested with. */
+    int toSelfDelay = DAY;
     int crashesPerMille;
     long seed;
 
@@ -97,6 +99,11 @@ public final class Scenario {
 
     Scenario channels(int count, UnaryOperator<ChannelPlan> plan) {
         Stream.generate(ChannelPlan::new).limit(count).map(plan).forEach(channels::add);
+        return this;
+    }
+
+    Scenario toSelfDelay(int blocks) {
+        toSelfDelay = blocks;
         return this;
     }
 

@@ -25,6 +25,7 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.Publication;
 import lnhub.protocol.channel.kit.CoinSpend;
+import lnhub.protocol.channel.kit.Records;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.simulation.SimChain;
 import lnhub.protocol.claims.ChainTransaction;
@@ -66,6 +67,10 @@ public final class ScenarioRun {
         this.fault = fault;
         this.crashes = new Random(scenario.seed);
         hub.admittedWeight = () -> channels.stream().mapToLong(channel -> channel.hub.state().claimWeight()).sum();
+        hub.policy = Records.with(hub.policy, "toSelfDelay", scenario.toSelfDelay);
+        // An outage that outlasts the usual run must not end it.
+        scenario.outages.forEach((from, blocks) ->
+                lastLockTime = Math.max(lastLockTime, blocks < ENDS_WITHIN ? 0 : from + blocks));
         chain.earn(hub, 0, 0);
         scenario.utxos.forEach(sat -> chain.earn(hub, 1, sat));
         for (ChannelPlan plan : scenario.channels) {
