@@ -35,13 +35,17 @@ record Cli(HubNode node) {
 
     /** To a node in any process. */
     static Result run(InetSocketAddress api, Path dataFolder, String line) {
+        return run(api, dataFolder, line.split(" "));
+    }
+
+    static Result run(InetSocketAddress api, Path dataFolder, String[] words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine hub = new CommandLine(new Root());
         Verbs.all().forEach(hub::addSubcommand);
         Stream<String> target = Stream.of("--rpcserver=" + NodeFile.text(api), "--data-folder=" + dataFolder);
         int status = Arguments.readAsTyped(hub).setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true))
-                .execute(Stream.concat(target, Arrays.stream(line.split(" "))).toArray(String[]::new));
+                .execute(Stream.concat(target, Arrays.stream(words)).toArray(String[]::new));
         return new Result(status, out.toString(), err.toString());
     }
 

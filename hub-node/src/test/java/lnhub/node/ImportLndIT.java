@@ -70,17 +70,7 @@ class ImportLndIT {
         network.configure("hub", "");
         HubNode node = network.start(config);
         Cli cli = new Cli(node);
-        assertSame(cli.ask("getinfo"), FIXTURE.json("getinfo"), List.of("identity_pubkey", "alias", "color"));
-        Map<String, JsonNode> listed = byPoint(cli.ask("listchannels").get("channels"));
-        Map<String, JsonNode> expected = byPoint(FIXTURE.json("listchannels").get("channels"));
-        assertThat(listed).containsOnlyKeys(expected.keySet());
-        expected.forEach((point, lnd) -> assertSame(listed.get(point), lnd, KEPT));
-        String hidden = FIXTURE.channelPoint("alias-private");
-        assertSame(listed.get(hidden), expected.get(hidden), List.of("scid", "alias_scids", "peer_scid_alias"));
-        assertThat(Books.kinds(node)).containsKey("import").doesNotContainKey("opening_balance");
-        Map<String, JsonNode> fees = byPoint(cli.ask("feereport").get("channel_fees"));
-        byPoint(FIXTURE.json("feereport").get("channel_fees"))
-                .forEach((point, lnd) -> assertSame(fees.get(point), lnd, List.of("base_fee_msat", "fee_per_mil")));
+        assertListedAsByLnd(cli);
 
         String close = "closechannel --force --chan_point " + FIXTURE.channelPoint("anchors-ours");
         assertThat(cli.run(close).err()).contains("has not yet confirmed");
@@ -109,6 +99,20 @@ class ImportLndIT {
             System.out.println("a million revoked states took " + Duration.ofNanos(System.nanoTime() - began));
             assertThat(importLnd(0, "", "undo")).contains("is undone");
         }
+    }
+
+    static void assertListedAsByLnd(Cli cli) throws IOException {
+        assertSame(cli.ask("getinfo"), FIXTURE.json("getinfo"), List.of("identity_pubkey", "alias", "color"));
+        Map<String, JsonNode> listed = byPoint(cli.ask("listchannels").get("channels"));
+        Map<String, JsonNode> expected = byPoint(FIXTURE.json("listchannels").get("channels"));
+        assertThat(listed).containsOnlyKeys(expected.keySet());
+        expected.forEach((point, lnd) -> assertSame(listed.get(point), lnd, KEPT));
+        String hidden = FIXTURE.channelPoint("alias-private");
+        assertSame(listed.get(hidden), expected.get(hidden), List.of("scid", "alias_scids", "peer_scid_alias"));
+        assertThat(Books.kinds(cli.node())).containsKey("import").doesNotContainKey("opening_balance");
+        Map<String, JsonNode> fees = byPoint(cli.ask("feereport").get("channel_fees"));
+        byPoint(FIXTURE.json("feereport").get("channel_fees"))
+                .forEach((point, lnd) -> assertSame(fees.get(point), lnd, List.of("base_fee_msat", "fee_per_mil")));
     }
 
     private static String words(LndFixture fixture) throws IOException {

@@ -4,9 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +22,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
+import lnhub.node.lnd.records.LndFixture;
 import lnhub.node.sandbox.chain.RegtestChain;
 import lnhub.node.sandbox.processes.LocalCluster;
 import lnhub.node.sandbox.processes.LocalPostgres;
@@ -25,7 +31,9 @@ import lnhub.node.sandbox.processes.LocalPostgres;
  * What a release stored for alice, hub and bob, with their chain, as a zip file for {@link UpgradeIT}. The hub's
  * database is H2, or a dump of PostgreSQL. It has a channel with each of the others, has forwarded one payment, made
  * {@link #INVOICES} of which the first and the last are paid, and paid {@link #PAYMENTS}. All keys are for regtest.
- * In a store of the kind "closing" it has also force closed the channel with bob, who holds a forward.
+ * In a store of the kind "closing" it has also force closed the channel with bob, who holds a forward. In one of the
+ * kind "splicing" it has spliced into that channel, bumped the splice and paid bob once more, and no block has come
+ * since. One of the kind "imported" has only a hub, which has taken over {@link #LND} and run once.
  */
 final class ReleaseStore {
     static final List<String> NODES = List.of("alice", "hub", "bob");
@@ -33,6 +41,8 @@ final class ReleaseStore {
     static final List<Long> PAYMENTS = List.of(600L, 400L, 500L);
     static final long FORWARD_SAT = 7_000;
     static final long HELD_SAT = 200_000;
+    static final long SPLICED_SAT = 300_000;
+    static final LndFixture LND = LndFixture.AT_REST;
     static final String CHAIN = "chain";
     static final String DUMP = "hub.sql";
 
@@ -48,19 +58,20 @@ final class ReleaseStore {
         this.folder = folder;
     }
 
-    /** @param arguments the bin/hub of a release, h2, postgres or closing, and the zip file. Needs pg_dump */
+    /** @param arguments the bin/hub of a release, the kind, and the zip file. The kind postgres needs pg_dump */
     public static void main(String[] arguments) throws Exception {
         Path folder = Files.createTempDirectory("store");
         ReleaseStore store = new ReleaseStore(Path.of(arguments[0]), folder);
         try (LocalPostgres postgres = arguments[1].equals("postgres")
                 ? new LocalPostgres(Files.createTempDirectory("postgres")) : null) {
-            store.fill(postgres == null ? "" : journal(postgres.database()), arguments[1].equals("closing"));
+            store.fill(postgres == null ? "" : journal(postgres.database()), arguments[1]);
             if (postgres != null) {
                 Files.writeString(folder.resolve(DUMP), output(List.of("pg_dump", "--inserts", "--no-owner", "-U",
                         postgres.database().user(), postgres.database().url().substring("jdbc:".length())))
                         .replaceAll("(?m)^\\\\.*", ""));
             }
         }
+        store.compact();
         store.zip(Path.of(arguments[2]));
         System.exit(0);
     }
@@ -80,6 +91,18 @@ final class ReleaseStore {
         }
     }
 
+    /** Most of an H2 file is overwritten pages. */
+    private void compact() throws SQLException {
+        for (String node : NODES) {
+            if (Files.exists(folder.resolve(node).resolve("hub.mv.db"))) {
+                try (Connection connection = DriverManager.getConnection("jdbc:h2:" + folder.resolve(node + "/hub"),
+                        "sa", ""); Statement statement = connection.createStatement()) {
+                    statement.execute("SHUTDOWN COMPACT");
+                }
+            }
+        }
+    }
+
     private void zip(Path file) throws IOException {
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file));
                 Stream<Path> all = Files.walk(folder)) {
@@ -92,21 +115,22 @@ final class ReleaseStore {
         }
     }
 
-    private void fill(String journal, boolean closing) throws Exception {
+    private void fill(String journal, String kind) throws Exception {
         try (TestNetwork network = new TestNetwork(folder,
                 RegtestChain.open(folder.resolve(CHAIN), Clock.systemUTC()))) {
             try {
-                for (String node : NODES) {
-                    start(node, network.chainSettings() + "\n" + (node.equals("hub") ? journal : ""));
-                }
-                network.reward(ask("hub", "newaddress").path("address").asText(), 2);
-                network.mine(100);
-                Await.until("coins", () -> ask("hub", "walletbalance").path("confirmed_balance").asLong() > 0);
-                open("alice", network);
-                open("bob", network);
-                pay();
-                if (closing) {
-                    forceCloseWithAForward();
+                switch (kind) {
+                    case "h2", "postgres" -> openAndPay(network, journal);
+                    case "closing" -> {
+                        openAndPay(network, journal);
+                        forceCloseWithAForward();
+                    }
+                    case "splicing" -> {
+                        openAndPay(network, journal);
+                        spliceAndBump();
+                    }
+                    case "imported" -> importLnd(network);
+                    default -> throw new IllegalArgumentException("there is no store of the kind " + kind);
                 }
             } finally {
                 processes.values().forEach(Process::destroy);
@@ -115,12 +139,38 @@ final class ReleaseStore {
         }
     }
 
-    private void start(String node, String more) throws IOException {
-        Path data = Files.createDirectories(folder.resolve(node));
-        // The oldest release has no REST; later ones move it to a free port by themselves.
-        Path config = Files.writeString(data.resolve("node.conf"),
-                "hub {\nalias = %s\ndata-folder = \"%s\"\nlisten.port = 0\nrpc.port = 0\n%s\n}\n"
-                        .formatted(node, data, more));
+    private void openAndPay(TestNetwork network, String journal) throws IOException {
+        for (String node : NODES) {
+            start(node, network.configure(node, node.equals("hub") ? journal : ""));
+        }
+        network.reward(ask("hub", "newaddress").path("address").asText(), 2);
+        network.mine(100);
+        Await.until("coins", () -> ask("hub", "walletbalance").path("confirmed_balance").asLong() > 0);
+        open("alice", network);
+        open("bob", network);
+        pay();
+    }
+
+    private void spliceAndBump() {
+        String point = ask("bob", "listchannels").at("/channels/0/channel_point").asText();
+        output(command("hub", "splice", "in", "--chan_point", point, "--amt", Long.toString(SPLICED_SAT),
+                "--sat_per_vbyte", "2"));
+        output(command("hub", "splice", "bump", "--chan_point", point, "--sat_per_vbyte", "5"));
+        ask("hub", "payinvoice", invoice("bob", 700));
+    }
+
+    private void importLnd(TestNetwork network) throws IOException {
+        Path lnddir = LND.unpack(Files.createTempDirectory("lnd"));
+        Path words = Files.writeString(lnddir.resolve("words"), LND.words() + "\n" + LND.passphrase() + "\n");
+        Path config = network.configure("hub", "");
+        output(new ProcessBuilder(launcher.toString(), "import-lnd", "run", "--yes", "--lnddir", lnddir.toString(),
+                "--data-folder", config.getParent().toString()).redirectInput(words.toFile()));
+        start("hub", config);
+        Await.until("the import to be booked", () -> output(command("hub", "books", "export")).contains("import"));
+    }
+
+    private void start(String node, Path config) throws IOException {
+        Path data = config.getParent();
         processes.put(node, new ProcessBuilder(launcher.toString(), "start", "--config", config.toString())
                 .redirectErrorStream(true).redirectOutput(data.resolve("hub.log").toFile()).start());
         Await.until(node + " to start", () -> Files.exists(data.resolve("node.json")));
@@ -172,7 +222,9 @@ final class ReleaseStore {
     }
 
     private JsonNode ask(String node, String... verb) {
-        return json(output(command(node, verb)));
+        String[] rpc = json(read(folder.resolve(node).resolve("node.json"))).path("rpc").asText().split(":");
+        return Cli.json(String.join(" ", verb),
+                Cli.run(new InetSocketAddress(rpc[0], Integer.parseInt(rpc[1])), folder.resolve(node), verb));
     }
 
     /** Of the release's own client. */
@@ -188,11 +240,15 @@ final class ReleaseStore {
     }
 
     private static String output(List<String> command) {
+        return output(new ProcessBuilder(command));
+    }
+
+    private static String output(ProcessBuilder command) {
         try {
-            Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            Process process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (Await.get(process.onExit()).exitValue() != 0) {
-                throw new IOException(command + " has failed: " + output);
+                throw new IOException(command.command() + " has failed: " + output);
             }
             return output;
         } catch (IOException e) {

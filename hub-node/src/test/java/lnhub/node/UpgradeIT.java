@@ -3,6 +3,7 @@ package lnhub.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,12 +13,19 @@ import java.sql.Statement;
 import java.time.Clock;
 import java.util.Iterator;
 import java.util.List;
+import lnhub.actors.forward.NodeChannel;
 import lnhub.node.sandbox.chain.RegtestChain;
 import lnhub.node.sandbox.processes.LocalCluster;
 import lnhub.node.sandbox.processes.LocalPostgres;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.lnrpc.Invoice;
 import lnhub.ops.lnrpc.InvoiceSubscription;
+import lnhub.persistence.tables.RevokedHtlcs;
+import lnhub.protocol.transactions.Interpreter;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,7 +41,7 @@ class UpgradeIT {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"2289e63", "88f44a83", "4c82e699"})
+    @ValueSource(strings = {"2289e63", "88f44a83", "4c82e699", "0c7e4c73"})
     void onH2(String release) throws Exception {
         ReleaseStore.unzip(release + "-h2.zip", folder);
         openListAndPay("");
@@ -41,7 +49,7 @@ class UpgradeIT {
 
     @Tag("proof")
     @ParameterizedTest
-    @ValueSource(strings = {"2289e63", "88f44a83", "4c82e699"})
+    @ValueSource(strings = {"2289e63", "88f44a83", "4c82e699", "0c7e4c73"})
     void onPostgres(String release) throws Exception {
         ReleaseStore.unzip(release + "-postgres.zip", folder);
         try (LocalPostgres postgres = new LocalPostgres(folder)) {
@@ -96,7 +104,7 @@ class UpgradeIT {
 
     /** 88f44a83 stored its forward without the upstream expiry, and its wallet with a UTXO reserved for the claim. */
     @ParameterizedTest
-    @ValueSource(strings = {"88f44a83", "4c82e699"})
+    @ValueSource(strings = {"88f44a83", "4c82e699", "0c7e4c73"})
     void aChannelThatAReleaseLeftClosingByForceIsSwept(String release) throws Exception {
         ReleaseStore.unzip(release + "-closing.zip", folder);
         try (TestNetwork network = new TestNetwork(folder,
@@ -122,6 +130,77 @@ class UpgradeIT {
             Books.requireBalanced(hub.node(), alice.node());
             assertThat(Books.kinds(hub.node())).containsKeys("closing_fee", "anchor", "sweep");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "0c7e4c73")
+    void aSpliceThatAReleaseLeftPendingLocks(String release) throws Exception {
+        ReleaseStore.unzip(release + "-splicing.zip", folder);
+        try (TestNetwork network = new TestNetwork(folder,
+                RegtestChain.open(folder.resolve(ReleaseStore.CHAIN), Clock.systemUTC()))) {
+            Cli hub = new Cli(network.start("hub"));
+            Cli bob = new Cli(network.start("bob"));
+            bob.ask("connect " + hub.uri());
+            List.of(hub, bob).forEach(side -> network.awaitUsable(side.node(), 1));
+            JsonNode pending = activeChannel(hub);
+            assertThat(pending.path("pending_splices")).hasSize(2);
+            String latest = pending.at("/pending_splices/1/new_channel_point").asText();
+            assertThat(Await.get(hub.node().assembly().wallet().leases())).hasSize(1);
+            hub.ask("payinvoice " + bob.invoice("800"));
+
+            // Each block has the latest candidate published again.
+            network.mine(1);
+            String[] point = latest.split(":");
+            Await.until("the splice", () -> network.isUnspent(
+                    new OutPoint(Bytes32.fromHex(point[0]).reversed(), Integer.parseInt(point[1]))));
+            network.mine(TestNetwork.DEPTH);
+
+            for (Cli side : List.of(hub, bob)) {
+                Await.until("the lock", () -> activeChannel(side).path("channel_point").asText().equals(latest));
+                assertThat(activeChannel(side).path("capacity").asLong())
+                        .isEqualTo(pending.path("capacity").asLong() + ReleaseStore.SPLICED_SAT);
+            }
+            assertThat(activeChannel(hub).path("local_balance").asLong())
+                    .isEqualTo(pending.path("local_balance").asLong() + ReleaseStore.SPLICED_SAT - 800);
+            bob.ask("payinvoice " + hub.invoice("900"));
+            Books.requireBalanced(hub.node(), bob.node());
+        }
+    }
+
+    /** Its peers and its chain are gone, so the proof of its keys and state is a valid commitment. */
+    @ParameterizedTest
+    @ValueSource(strings = "0c7e4c73")
+    void aChannelThatAReleaseImportedFromLndCanBeEnforced(String release) throws Exception {
+        ReleaseStore.unzip(release + "-imported.zip", folder);
+        try (TestNetwork network = new TestNetwork(folder,
+                RegtestChain.open(folder.resolve(ReleaseStore.CHAIN), Clock.systemUTC()))) {
+            Cli hub = new Cli(network.start("hub"));
+            ImportLndIT.assertListedAsByLnd(hub);
+            Books.requireBalanced(hub.node());
+
+            JsonNode revoked = ReleaseStore.LND.json("revoked");
+            String point = revoked.path("channel_point").asText();
+            NodeChannel channel = hub.node().assembly().actors().directory().all().stream()
+                    .filter(each -> Balances.name(each.funding().outPoint()).equals(point)).findFirst().orElseThrow();
+            assertThat(hub.run("closechannel --force --chan_point " + point).err()).contains("has not yet confirmed");
+            hub.ask("closechannel --force --trust_import --chan_point " + point);
+            Bytes commitment = Bytes.fromHex(hub.ask("pendingchannels --include_raw_tx")
+                    .at("/waiting_close_channels/0/closing_tx_hex").asText());
+            Interpreter.checkSpends(commitment, channel.funding().outPoint(),
+                    new TransactionOutput(channel.funding().capacitySat(), channel.funding().scriptPubkey()));
+
+            network.stop(hub.node());
+            try (HikariDataSource tables = new HikariDataSource()) {
+                tables.setJdbcUrl("jdbc:h2:" + folder.resolve("hub/hub"));
+                tables.setUsername("sa");
+                assertThat(new RevokedHtlcs(tables).load(channel.ref().value(),
+                        revoked.path("commitment_number").asLong())).hasSameSizeAs(revoked.path("pending_htlcs"));
+            }
+        }
+    }
+
+    private static JsonNode activeChannel(Cli side) {
+        return side.ask("listchannels --active_only").at("/channels/0");
     }
 
     private static long walletSat(Cli hub) {
