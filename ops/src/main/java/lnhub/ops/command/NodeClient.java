@@ -7,6 +7,7 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
@@ -45,14 +46,18 @@ public final class NodeClient implements AutoCloseable {
     /** A machine that dies closes nothing: a silent node is asked whether it is there, and has 20 seconds to say so. */
     private static final int SILENT_SECONDS = 10;
 
-    /** A minute's worth: for the others of a cluster to take over, or for its only process to start again. */
-    private static final int ATTEMPTS = 16;
-    private static final Map<String, ?> ASK_AGAIN = Map.of("maxAttempts", (double) ATTEMPTS, "initialBackoff", "1s",
-            "maxBackoff", "5s", "backoffMultiplier", 2.0, "retryableStatusCodes", List.of("UNAVAILABLE", "CANCELLED"));
+    /** Five minutes' worth: for a node on a busy machine, or for the others of a cluster to take over. */
+    private static final int ATTEMPTS = 66;
+    /** With these a node that is slow, or gone, fails a call. INTERNAL is how it reports its own timeouts. */
+    public static final List<Status.Code> TRANSIENT = List.of(Status.Code.UNAVAILABLE, Status.Code.CANCELLED,
+            Status.Code.DEADLINE_EXCEEDED, Status.Code.INTERNAL);
+    private static final Map<String, ?> ASK_AGAIN = Map.of("maxAttempts", (double) ATTEMPTS, "initialBackoff", "0.1s",
+            "maxBackoff", "5s", "backoffMultiplier", 2.0,
+            "retryableStatusCodes", TRANSIENT.stream().map(Status.Code::name).toList());
     /** To ask again does no harm: who closes a channel that closes already is told how that goes on. */
     private static final Map<String, List<String>> REPEATABLE = Map.of(
             LightningGrpc.SERVICE_NAME, List.of("GetInfo", "ListChannels", "ListPeers", "PendingChannels",
-                    "WalletBalance", "DescribeGraph", "ForwardingHistory", "CloseChannel", "NewAddress"),
+                    "WalletBalance", "DescribeGraph", "ForwardingHistory", "CloseChannel", "NewAddress", "AddInvoice"),
             HubGrpc.SERVICE_NAME, List.of("Stats", "ChannelBalancesMsat"),
             BooksGrpc.SERVICE_NAME, List.of("CheckBooks"));
 
@@ -100,8 +105,8 @@ public final class NodeClient implements AutoCloseable {
         return onlyRead;
     }
 
-    /** Asks again when the process that it has asked is gone. @param address in front of all processes of a node */
-    public static NodeClient ofCluster(InetSocketAddress address, ClientAccess access) {
+    /** Repeats the calls that may be repeated after a {@link #TRANSIENT} failure. */
+    public static NodeClient retrying(InetSocketAddress address, ClientAccess access) {
         List<Map<String, ?>> names = new ArrayList<>();
         REPEATABLE.forEach((service, methods) ->
                 methods.forEach(method -> names.add(Map.of("service", service, "method", method))));

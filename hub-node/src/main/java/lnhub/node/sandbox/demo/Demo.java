@@ -2,6 +2,10 @@ package lnhub.node.sandbox.demo;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.core.OutputStreamAppender;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +25,7 @@ import org.slf4j.LoggerFactory;
 /** Starts the chain and the nodes, has the story told, reports, and cleans up. */
 public final class Demo {
     /** For what takes a moment when all is well, on a machine with much else to do. */
-    private static final long PATIENCE_SECONDS = 60;
-    private static final long LEAVE_SECONDS = 60;
+    static final int PATIENCE_SECONDS = 300;
 
     private final RunningNode.Starter nodes;
     private final DemoChain.Starter chains;
@@ -52,6 +55,7 @@ public final class Demo {
         story.say("A private chain and four nodes: alice, the hub in the middle" + cluster.map(wanted ->
                 ", on " + wanted.processes() + " processes and PostgreSQL,").orElse(",") + " bob and carol.");
         explainH2(story);
+        logWithoutStackTraces();
         boolean held = false;
         try (DemoChain chain = chains.start(folder);
                 DemoNetwork network = DemoNetwork.start(nodes, chain, main, folder, cluster, story::tell)) {
@@ -68,6 +72,8 @@ public final class Demo {
                 staying = true;
                 leave.await();
             }
+        } catch (StatusRuntimeException | TimeoutException failed) {
+            throw new IOException("the demo cannot go on: " + failed.getMessage(), failed);
         } finally {
             if (held) {
                 Folders.delete(folder);
@@ -90,7 +96,7 @@ public final class Demo {
         }
         leave.countDown();
         try {
-            boolean held = left.get(LEAVE_SECONDS, TimeUnit.SECONDS);
+            boolean held = left.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
             Runtime.getRuntime().halt(held ? 0 : 1);
         } catch (InterruptedException | ExecutionException | TimeoutException e) {
             network.close();
@@ -102,6 +108,16 @@ public final class Demo {
         story.say("The embedded H2 database is good for trying things out. Real money needs PostgreSQL.");
         if (LoggerFactory.getLogger(Durability.class) instanceof Logger warnings) {
             warnings.setLevel(Level.ERROR);
+        }
+    }
+
+    /** Alice, bob and carol log to the terminal. Of an exception, the first line is enough there. */
+    private static void logWithoutStackTraces() {
+        if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof Logger root
+                && root.getAppender("stderr") instanceof OutputStreamAppender<?> terminal
+                && terminal.getEncoder() instanceof PatternLayoutEncoder lines) {
+            lines.setPattern(lines.getPattern() + "%ex{0}");
+            lines.start();
         }
     }
 

@@ -18,13 +18,9 @@ import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.processes.Await;
 import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.node.sandbox.processes.LocalCluster;
-import lnhub.ops.access.ClientAccess;
-import lnhub.ops.command.NodeClient;
 
 /** The four nodes: alice, bob and carol in this process, the hub in its own, or in several. */
 final class DemoNetwork implements AutoCloseable {
-    private static final long START_SECONDS = 120;
-    private static final long STOP_SECONDS = 15;
     /** A process loses its connections before anybody is told of its end; one that hands over, long before. */
     static final long END_KNOWN_SECONDS = 20;
     /** The story is over before the optimising compiler would have paid for the core that it takes. */
@@ -93,30 +89,30 @@ final class DemoNetwork implements AutoCloseable {
     }
 
     private void addHub(HubProcess process) throws IOException, InterruptedException {
-        page = process.await().rest();
-        hubProcesses(process.await().lightning(), List.of(process.await()));
-        nodes.add(hubProcesses.getFirst());
+        NodeFile file = process.await();
+        page = file.rest();
+        DemoNode only = DemoNode.retrying("hub", file.nodeId(), file.lightning(), file.grpc(), file.folder());
+        hubProcesses.add(only);
+        nodes.add(only);
+        // Nothing starts it again, so its client must not wait for it.
+        process.onExit().thenRun(only.client()::close);
     }
 
     private void addCluster(DemoCluster wanted, DemoChain chain, Class<?> main, Path folder)
             throws IOException, InterruptedException {
         LocalCluster cluster = LocalCluster.start(main, wanted.processes(), folder,
-                new LocalCluster.Settings(chain.settings(), "", HUB_OPTIONS), wanted.database());
+                new LocalCluster.Settings(chain.settings(), LocalCluster.Settings.PATIENT, HUB_OPTIONS),
+                wanted.database());
         hub = cluster;
         lostProcess = cluster::hasLostProcess;
         page = cluster.page();
-        hubProcesses(cluster.address(), cluster.running());
-        Path first = cluster.folder(0);
-        nodes.add(new DemoNode("hub", hubProcesses.getFirst().nodeId(), cluster.address(), cluster.api(), first,
-                NodeClient.ofCluster(cluster.api(), ClientAccess.of(first))));
-        supervisor = Optional.of(new Supervisor(cluster, story));
-    }
-
-    /** @param address that peers dial. @param processes each with its API */
-    private void hubProcesses(InetSocketAddress address, List<NodeFile> processes) {
-        for (NodeFile file : processes) {
-            hubProcesses.add(new DemoNode("hub", file.nodeId(), address, file.grpc(), file.folder(), file.client()));
+        for (NodeFile file : cluster.running()) {
+            hubProcesses.add(new DemoNode("hub", file.nodeId(), cluster.address(), file.grpc(), file.folder(),
+                    file.client()));
         }
+        nodes.add(DemoNode.retrying("hub", hubProcesses.getFirst().nodeId(), cluster.address(), cluster.api(),
+                cluster.folder(0)));
+        supervisor = Optional.of(new Supervisor(cluster, story));
     }
 
     boolean isCluster() {
@@ -146,7 +142,7 @@ final class DemoNetwork implements AutoCloseable {
     /** Until the hub's channels stay where they are: while one moves, nobody can pay over it. */
     void awaitSettled() throws IOException, InterruptedException {
         if (hub instanceof LocalCluster cluster) {
-            new Await(START_SECONDS).until("the hub's processes to share its channels",
+            new Await(Demo.PATIENCE_SECONDS).until("the hub's processes to share its channels",
                     () -> cluster.isSettled(node("hub").client()));
             story.accept("the hub's " + cluster.size() + " processes share its channels");
         }
@@ -160,14 +156,14 @@ final class DemoNetwork implements AutoCloseable {
     private void addHere(String alias, CompletableFuture<? extends RunningNode> starting)
             throws IOException, InterruptedException {
         try {
-            RunningNode node = starting.get(START_SECONDS, TimeUnit.SECONDS);
+            RunningNode node = starting.get(Demo.PATIENCE_SECONDS, TimeUnit.SECONDS);
             here.add(node);
-            nodes.add(new DemoNode(alias, node.nodeId(), node.lightningAddress(), node.grpcAddress(),
-                    node.dataFolder(), node.client()));
+            nodes.add(DemoNode.retrying(alias, node.nodeId(), node.lightningAddress(), node.grpcAddress(),
+                    node.dataFolder()));
         } catch (ExecutionException e) {
             throw new IOException(alias + " did not start: " + e.getCause().getMessage(), e.getCause());
         } catch (TimeoutException e) {
-            throw new IOException(alias + " has not started within " + START_SECONDS + " s", e);
+            throw new IOException(alias + " has not started within " + Demo.PATIENCE_SECONDS + " s", e);
         }
     }
 
@@ -201,7 +197,7 @@ final class DemoNetwork implements AutoCloseable {
             if (hub != null) {
                 hub.close();
             }
-            CompletableFuture.allOf(stopping).get(STOP_SECONDS, TimeUnit.SECONDS);
+            CompletableFuture.allOf(stopping).get(Demo.PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             System.err.println("not every node stopped in order: " + e);
         } catch (InterruptedException e) {

@@ -17,7 +17,8 @@ import lnhub.node.sandbox.demo.FloodOrder.Kind;
  * is in flight at a time, since each locks up most of what alice has while it lasts.
  */
 final class Flood {
-    private static final long STALL_SECONDS = 180;
+    /** Longer than the deadline of a payment. */
+    private static final long STALL_SECONDS = Demo.PATIENCE_SECONDS + 60;
 
     private final int inFlight;
     private final Semaphore free;
@@ -36,7 +37,7 @@ final class Flood {
     /**
      * @param ended called after each payment, on any thread
      * @return how each ended, in the order of their ends
-     * @throws TimeoutException when none has ended for three minutes
+     * @throws TimeoutException when none has ended for {@link #STALL_SECONDS}
      */
     List<FloodOutcome> run(List<FloodOrder> orders, Sender sender, Consumer<FloodOutcome> ended)
             throws InterruptedException, TimeoutException {

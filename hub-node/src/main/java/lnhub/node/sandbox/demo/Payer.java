@@ -23,10 +23,10 @@ import lnhub.ops.routerrpc.SendPaymentRequest;
 final class Payer implements Flood.Sender {
     private static final int INVOICES_IN_FLIGHT = 100;
     private static final Duration INVOICE_EXPIRY = Duration.ofDays(1);
-    private static final int PAYMENT_SECONDS = 120;
+    private static final int PAYMENT_SECONDS = Demo.PATIENCE_SECONDS;
     private static final int FINAL_CLTV_DELTA = 40;
     /** For the others of the hub's processes to take over. */
-    private static final Duration TAKEN_OVER_WITHIN = Duration.ofSeconds(60);
+    private static final Duration TAKEN_OVER_WITHIN = Duration.ofSeconds(Demo.PATIENCE_SECONDS);
 
     private final DemoNetwork network;
     private final RandomGenerator random;
@@ -59,8 +59,10 @@ final class Payer implements Flood.Sender {
     }
 
     private static void acquire(Semaphore free, int permits) throws IOException, InterruptedException {
-        if (!free.tryAcquire(permits, PAYMENT_SECONDS, TimeUnit.SECONDS)) {
-            throw new IOException("no invoice was made for " + PAYMENT_SECONDS + " s");
+        for (int taken = 0; taken < permits; taken++) {
+            if (!free.tryAcquire(PAYMENT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IOException("no invoice was made for " + PAYMENT_SECONDS + " s");
+            }
         }
     }
 

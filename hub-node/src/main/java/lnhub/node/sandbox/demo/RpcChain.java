@@ -21,7 +21,7 @@ import java.util.Optional;
 /** A regtest chain behind bitcoind's JSON-RPC, whoever serves it. */
 public final class RpcChain implements DemoChain {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(Demo.PATIENCE_SECONDS);
     private static final long FIRST_SUBSIDY_SAT = 50L * 100_000_000;
     private static final int REGTEST_HALVING_BLOCKS = 150;
 

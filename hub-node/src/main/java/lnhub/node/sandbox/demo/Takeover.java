@@ -4,13 +4,14 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import lnhub.ops.command.NodeClient;
 import lnhub.ops.lnrpc.LightningGrpc.LightningBlockingStub;
 
-/** Carries a step of the story over the death of one of the hub's processes. Any other failure ends the story. */
+/** Repeats a step of the story when a process of the hub has died, or a node was too slow. Other failures end it. */
 final class Takeover {
     /** What was asked of a process that is dead may never be answered, also when another one has passed it on. */
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
-    private static final int REPETITIONS = 5;
+    private static final int REPETITIONS = (int) (Demo.PATIENCE_SECONDS / ANSWER_WITHIN.toSeconds());
 
     /** Those of the hub. */
     interface Processes {
@@ -49,12 +50,17 @@ final class Takeover {
             try {
                 return (repeated == 0 ? first : again).take();
             } catch (StatusRuntimeException | IOException failure) {
-                if (repeated == REPETITIONS || !processes.haveLostOne()) {
+                if (repeated == REPETITIONS || !processes.haveLostOne() && !isTransient(failure)) {
                     throw failure;
                 }
                 story.tell("interrupted, and taken up again: " + failure.getMessage());
                 processes.awaitSettled();
             }
         }
+    }
+
+    private static boolean isTransient(Exception failure) {
+        return failure instanceof StatusRuntimeException call
+                && NodeClient.TRANSIENT.contains(call.getStatus().getCode());
     }
 }

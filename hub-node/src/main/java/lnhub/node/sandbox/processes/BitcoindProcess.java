@@ -21,7 +21,7 @@ import org.bitcoinj.base.BitcoinNetwork;
  * free a moment ago, a cookie, no peers. It publishes hashblock and rawtx over ZMQ, and relays zero-fee commitments.
  */
 public final class BitcoindProcess implements AutoCloseable {
-    private static final Duration READY_WITHIN = Duration.ofSeconds(60);
+    private static final Duration READY_WITHIN = Duration.ofMinutes(5);
     private static final long STOP_SECONDS = 60;
     /** Another process can take a free port before bitcoind does. */
     private static final int PORT_ATTEMPTS = 5;

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import lnhub.node.NodeFile;
 
@@ -171,6 +172,10 @@ public final class HubProcess implements AutoCloseable {
 
     public long pid() {
         return process.pid();
+    }
+
+    public CompletionStage<?> onExit() {
+        return process.onExit();
     }
 
     public boolean isAlive() {

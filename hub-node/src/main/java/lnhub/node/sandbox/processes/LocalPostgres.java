@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class LocalPostgres implements AutoCloseable {
     private static final int CONNECTIONS = 300;
-    private static final long START_SECONDS = 60;
+    private static final long START_SECONDS = 300;
     private static final long STOP_SECONDS = 10;
     private static final String USER = "postgres";
 

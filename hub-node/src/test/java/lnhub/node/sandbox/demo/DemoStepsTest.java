@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -14,6 +16,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
+import lnhub.actors.api.BooksApi;
+import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.NodeApi.Subscription;
 import lnhub.node.config.LogLevels;
 import lnhub.node.sandbox.demo.SimulatedNetwork.Fault;
 import lnhub.node.sandbox.processes.Await;
@@ -32,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The whole story over real gRPC, told of nodes that are mere books; and of books that somebody has cooked. */
 @Tag("ci")
@@ -39,6 +52,9 @@ class DemoStepsTest {
     @TempDir
     private Path folder;
     private final StringWriter told = new StringWriter();
+    /** With which each node fails the first call of each kind. */
+    private Optional<Exception> slowness = Optional.empty();
+    private final Set<String> failedOnce = ConcurrentHashMap.newKeySet();
 
     /** Nobody makes macaroons here: those of the data folder need none. */
     private static final class NoKeyIds implements KeyIds {
@@ -63,21 +79,45 @@ class DemoStepsTest {
         }
     }
 
+    /** A payment is left alone: no timeout of the node fails its call. */
+    private <T> T slow(String alias, Class<T> type, Object node) {
+        return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type},
+                (_, method, arguments) -> {
+                    Class<?> result = method.getReturnType();
+                    if (slowness.isPresent() && (result == CompletionStage.class || result == Subscription.class)
+                            && !Set.of("ready", "sendPayment").contains(method.getName())
+                            && failedOnce.add(alias + " " + method.getName())) {
+                        throw new CompletionException(slowness.get());
+                    }
+                    try {
+                        Object answer = method.invoke(node, arguments);
+                        return result == BooksApi.class ? slow(alias, result, answer) : answer;
+                    } catch (InvocationTargetException thrown) {
+                        throw thrown.getCause();
+                    }
+                }));
+    }
+
     private Report tell(Fault fault, int payments) throws Exception {
         List<ApiServer> servers = new ArrayList<>();
         List<DemoNode> nodes = new ArrayList<>();
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        InetSocketAddress lightning = new InetSocketAddress("127.0.0.1", 9_735);
         try (SimulatedNetwork simulated = new SimulatedNetwork(fault)) {
             for (String alias : List.of("alice", "hub", "bob", "carol")) {
                 PublicKey id = PublicKey.fromHex("02" + String.format("%064x", alias.hashCode() & 0xFFFF));
                 Path data = Files.createDirectories(folder.resolve(alias));
-                ApiServer server = ApiServer.start(anyPort, anyPort, new SimulatedNode(simulated, alias, id),
+                ApiServer server = ApiServer.start(anyPort, anyPort,
+                        slow(alias, NodeApi.class, new SimulatedNode(simulated, alias, id)),
                         ServerAccess.open(data, "regtest", ServerNames.of(List.of(), false),
                                 purpose -> Hashes.sha256(id.toArray()), new NoKeyIds()),
                         new ProcessControl(List.of(), List::of, new LogLevels(), null));
                 servers.add(server);
-                nodes.add(new DemoNode(alias, id, new InetSocketAddress("127.0.0.1", 9_735), server.address(), data,
-                        NodeClient.of(server.address(), data)));
+                // Without retries, a death shows whether the story itself takes its step up again.
+                nodes.add(fault.isDeath()
+                        ? new DemoNode(alias, id, lightning, server.address(), data,
+                                NodeClient.of(server.address(), data))
+                        : DemoNode.retrying(alias, id, lightning, server.address(), data));
             }
             DemoOptions options = new DemoOptions(payments, 30, 1_000, 3, true, false);
             Story story = new Story(new PrintWriter(told, true), false);
@@ -136,9 +176,26 @@ class DemoStepsTest {
         assertThat(told.toString()).containsOnlyOnce("taken up again").doesNotContain(Bytes32.ZEROES.toHex());
     }
 
+    static List<Exception> slowness() {
+        return List.of(new Refused(Refused.Code.UNAVAILABLE, "still catching up"),
+                new Refused(Refused.Code.DEADLINE_EXCEEDED, "no answer yet"), new TimeoutException());
+    }
+
+    @ParameterizedTest
+    @MethodSource("slowness")
+    void everyStepWaitsForANodeThatIsSlow(Exception failure) throws Exception {
+        slowness = Optional.of(failure);
+
+        Report report = tell(Fault.NONE, 10);
+
+        assertThat(report.held()).as(told + "" + report.wrong()).isTrue();
+        assertThat(failedOnce).contains("hub check", "hub connect", "hub openChannel", "hub closeChannel",
+                "bob addInvoice");
+    }
+
     @Test
-    void nothingIsRepeatedWhileAllProcessesLive() {
-        assertThatThrownBy(() -> tell(Fault.HUB_REFUSES_TO_OPEN, 0)).hasMessageContaining("no answer");
+    void aRefusalIsNotRepeated() {
+        assertThatThrownBy(() -> tell(Fault.HUB_REFUSES_TO_OPEN, 0)).hasMessageContaining("the peer refuses");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import lnhub.actors.api.NodeApi.Forward;
 import lnhub.actors.api.NodeApi.PaymentFailure;
+import lnhub.actors.api.NodeApi.Refused;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
@@ -115,8 +116,9 @@ final class SimulatedNetwork implements DemoChain {
             unsigned = Optional.of(new Link(new OutPoint(Bytes32.ZEROES, 1), from, to, capacitySat, height));
         } else if (dies(from, Fault.DIES_WHILE_ANOTHER_FUNDS)) {
             underWay = Optional.of(() -> open(from, to, capacitySat));
-        } else if (!dies(from, Fault.DIES_BEFORE_FUNDING)
-                && !(from.equals("hub") && strikes(Fault.HUB_REFUSES_TO_OPEN))) {
+        } else if (from.equals("hub") && strikes(Fault.HUB_REFUSES_TO_OPEN)) {
+            throw new Refused(Refused.Code.FAILED_PRECONDITION, "the peer refuses");
+        } else if (!dies(from, Fault.DIES_BEFORE_FUNDING)) {
             underWay.ifPresent(Runnable::run);
             underWay = Optional.empty();
             return Optional.of(open(from, to, capacitySat)).filter(funded -> !dies(from, Fault.DIES_AFTER_FUNDING));
