@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import lnhub.actors.StageFailure;
 import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.SpliceApi;
@@ -49,6 +50,8 @@ public final class SpliceCalls implements SpliceApi {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
     private static final Duration RECONNECTED_WITHIN = Duration.ofSeconds(3);
     private static final int ATTEMPTS = 5;
+    /** Eclair says so of UTXOs that the candidate in its mempool spends, though they are confirmed. */
+    private static final String UNCONFIRMED_INPUTS = "contains unconfirmed inputs";
 
     private final ApiServices services;
     private final SpliceInputs wallet;
@@ -63,7 +66,12 @@ public final class SpliceCalls implements SpliceApi {
     @Override
     public CompletionStage<Result> in(Order order, long amountSat) {
         Refusals.within("the amount in satoshi", amountSat, 1, UnsignedTransaction.MAX_MONEY_SAT);
-        return splice(order, "in " + amountSat, false, (funded, perKw) -> wallet.fund(funded, amountSat, perKw));
+        return splice(order, "in " + amountSat, false, (funded, perKw) -> fund(funded, amountSat, perKw));
+    }
+
+    private CompletionStage<Contribution> fund(Funded funded, long amountSat, int feeratePerKw) {
+        return wallet.fund(funded, amountSat, feeratePerKw)
+                .thenApply(wallets -> SplicePlan.in(funded, wallets, feeratePerKw));
     }
 
     @Override
@@ -80,7 +88,22 @@ public final class SpliceCalls implements SpliceApi {
     @Override
     public CompletionStage<Result> bump(Order order) {
         return splice(order, "bump", true, (funded, perKw) -> wallet.ofLatest(funded)
-                .thenApply(inputs -> SplicePlan.replacing(funded, inputs, perKw)));
+                .thenApply(inputs -> SplicePlan.replacing(funded, inputs, perKw)))
+                .exceptionallyCompose(failure -> StageFailure.cause(failure) instanceof Refused refused
+                        && refused.getMessage().contains(UNCONFIRMED_INPUTS)
+                        ? splice(order, "bump", true, this::withOtherUtxos) : CompletableFuture.failedStage(failure));
+    }
+
+    /** The UTXOs of the pending candidates are leased, so the wallet chooses others. */
+    private CompletionStage<Contribution> withOtherUtxos(Funded funded, int feeratePerKw) {
+        long amountSat = funded.splices().attempts().getLast().funding().splicedSat().localSat()
+                - funded.funding().splicedSat().localSat();
+        return fund(funded, amountSat, feeratePerKw).exceptionally(failure -> {
+            throw Refusals.precondition("the peer accepts no replacement that spends the pending splice's UTXOs, and"
+                    + " the wallet cannot pay " + amountSat + " sat with others ("
+                    + StageFailure.cause(failure).getMessage() + "): deposit that much and bump once it is confirmed,"
+                    + " or wait for the pending splice");
+        });
     }
 
     private CompletionStage<Result> splice(Order order, String terms, boolean replaces,

@@ -27,7 +27,7 @@ public final class PeerWitnesses {
         List<SharedTransaction.Input> inputs = transaction.inputsOf(Owner.REMOTE);
         NegotiationFailure.check(witnesses.size() == inputs.size(),
                 "expected " + inputs.size() + " witnesses, got " + witnesses.size());
-        long weight = 4L * transaction.unsigned().encode().length() + TxWeights.SHARED_INPUT
+        long weight = 4L * transaction.unsigned().encode().length() + TxWeights.LONGEST_SHARED_INPUT
                 + (long) TxWeights.walletInput() * transaction.inputsOf(Owner.LOCAL).size();
         for (int i = 0; i < inputs.size(); i++) {
             check(inputs.get(i).spent().scriptPubkey(), stack(witnesses.get(i)));

@@ -14,9 +14,11 @@ public final class TxWeights {
 
     private static final int BARE_INPUT = 4 * (36 + 1 + 4);
     /** With two signatures of 73 bytes, the longest. */
-    public static final int SHARED_INPUT = BARE_INPUT + 1 + 1 + 2 * (1 + 73) + 1 + 71;
+    static final int LONGEST_SHARED_INPUT = BARE_INPUT + 1 + 1 + 2 * (1 + 73) + 1 + 71;
+    /** What we pay for. Core Lightning counts the number of witness items twice, and aborts for less. */
+    public static final int SHARED_INPUT = LONGEST_SHARED_INPUT + 1;
     /** With the shortest that signers make as a rule, so that no honest peer is refused for a few units. */
-    static final int LEAST_SHARED_INPUT = SHARED_INPUT - 4;
+    static final int LEAST_SHARED_INPUT = LONGEST_SHARED_INPUT - 4;
     private static final int LEAST_V0_WITNESS = 107;
     private static final int TAPROOT_KEY_WITNESS = 66;
 

@@ -3,6 +3,7 @@ package lnhub.protocol.channel.splicing;
 import java.util.List;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.candidates.SpliceAttempt;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.interactivetx.Contribution;
 import lnhub.protocol.interactivetx.Owner;
 import lnhub.protocol.interactivetx.SharedTransaction;
@@ -18,6 +19,23 @@ public final class SplicePlan {
     /** What a splice-in pays beyond an ordinary transaction that funds a P2WSH. */
     public static long sharedInputFeeSat(int feeratePerKw) {
         return TxWeights.feeSat(TxWeights.SHARED_INPUT, feeratePerKw);
+    }
+
+    /**
+     * A splice-in as the wallet has funded it, with the fee that peers expect: they may count its inputs heavier than
+     * the wallet does. One that replaces a candidate with other UTXOs also pays more in all (BIP 125, rules 3 and 4).
+     */
+    public static Contribution in(Funded funded, Contribution wallets, int feeratePerKw) {
+        long inputSat = wallets.inputs().stream()
+                .mapToLong(input -> ChainTransaction.parse(input.prevTx()).outputs().get(input.index()).amountSat())
+                .sum();
+        long weight = weight(wallets.inputs(), wallets.outputs());
+        long feeSat = Math.max(TxWeights.feeSat(weight, feeratePerKw), funded.splices().unlocked()
+                .map(splice -> splice.latest().feeSat() + TxWeights.feeSat(weight, SpliceRules.INCREMENT_PER_KW))
+                .orElse(0L));
+        long leftSat = inputSat - wallets.outputs().stream().mapToLong(TransactionOutput::amountSat).sum() - feeSat;
+        return leftSat >= wallets.sat() ? wallets
+                : fromChange(funded, new Contribution(leftSat, wallets.inputs(), wallets.outputs()), wallets.sat());
     }
 
     /** The output gets its whole amount, and the channel pays the fee. */
@@ -46,17 +64,27 @@ public final class SplicePlan {
         }
         Contribution dearer = paying(inputs, previous.inputSat(Owner.LOCAL), outputs, feeratePerKw);
         long beforeSat = latest.funding().splicedSat().localSat() - funded.funding().splicedSat().localSat();
-        long changeSat = previous.outputSat(Owner.LOCAL) - (beforeSat - dearer.sat());
-        return outputs.isEmpty() || changeSat < funded.params().local().dustLimitSat() ? dearer : new Contribution(
-                beforeSat, inputs, List.of(new TransactionOutput(changeSat, outputs.getFirst().scriptPubkey())));
+        return fromChange(funded, dearer, beforeSat);
+    }
+
+    /** Raises what goes into the channel to that amount, if the change has the difference and stays above dust. */
+    private static Contribution fromChange(Funded funded, Contribution less, long amountSat) {
+        return less.outputs().stream().findFirst()
+                .map(change -> new TransactionOutput(change.amountSat() - (amountSat - less.sat()),
+                        change.scriptPubkey()))
+                .filter(change -> change.amountSat() >= funded.params().local().dustLimitSat())
+                .map(change -> new Contribution(amountSat, less.inputs(), List.of(change))).orElse(less);
     }
 
     private static Contribution paying(List<Contribution.WalletInput> inputs, long inputSat,
             List<TransactionOutput> outputs, int feeratePerKw) {
-        long weight = TxWeights.COMMON_FIELDS + TxWeights.SHARED_INPUT + TxWeights.SHARED_OUTPUT
+        return new Contribution(inputSat - outputs.stream().mapToLong(TransactionOutput::amountSat).sum()
+                - TxWeights.feeSat(weight(inputs, outputs), feeratePerKw), inputs, outputs);
+    }
+
+    private static long weight(List<Contribution.WalletInput> inputs, List<TransactionOutput> outputs) {
+        return TxWeights.COMMON_FIELDS + TxWeights.SHARED_INPUT + TxWeights.SHARED_OUTPUT
                 + (long) TxWeights.walletInput() * inputs.size()
                 + outputs.stream().mapToInt(output -> UnsignedTransaction.outputWeight(output.scriptPubkey())).sum();
-        return new Contribution(inputSat - outputs.stream().mapToLong(TransactionOutput::amountSat).sum()
-                - TxWeights.feeSat(weight, feeratePerKw), inputs, outputs);
     }
 }

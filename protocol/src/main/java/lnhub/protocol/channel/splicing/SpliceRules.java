@@ -29,7 +29,9 @@ public final class SpliceRules {
     private static final long MAX_SLOW_FEE_SAT = 30_000;
     private static final int SOON_BLOCKS = 6;
     /** What bitcoind wants a replacement to pay more, 1 sat/vB. */
-    private static final int INCREMENT_PER_KW = 250;
+    static final int INCREMENT_PER_KW = 250;
+    /** What BOLT 2 wants it to pay more at least (tx_init_rbf). */
+    private static final int LEAST_INCREMENT_PER_KW = 25;
     /** Without option_support_large_channel. */
     private static final long MAX_SMALL_CAPACITY_SAT = (1 << 24) - 1;
     private static final String NO_CHILD_COMMITMENT = "its commitment cannot spend an unconfirmed splice";
@@ -87,7 +89,11 @@ public final class SpliceRules {
                 .or(() -> tooCheap(feeratePerKw, Math.max(context.policy().minFeeratePerKw(), context.mempoolMinimum()),
                         "for the mempool"))
                 .or(() -> funded.splices().unlocked().map(PendingSplice::latest).flatMap(last -> tooCheap(feeratePerKw,
-                        byUs ? leastReplacementPerKw(last) : last.feeratePerKw() * 25L / 24, "to replace the splice")));
+                        byUs ? leastReplacementPerKw(last) : leastOfPeerPerKw(last), "to replace the splice")));
+    }
+
+    private static long leastOfPeerPerKw(SpliceAttempt previous) {
+        return (long) previous.feeratePerKw() + Math.max(LEAST_INCREMENT_PER_KW, previous.feeratePerKw() / 24);
     }
 
     private static Optional<String> tooCheap(int feeratePerKw, long leastPerKw, String purpose) {

@@ -14,7 +14,10 @@ import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Records;
 import lnhub.protocol.channel.kit.SplicedPair;
 import lnhub.protocol.channel.kit.TestNode;
+import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.interactivetx.Contribution;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.MessageCodec;
 import lnhub.protocol.wire.SpliceAck;
@@ -22,6 +25,8 @@ import lnhub.protocol.wire.SpliceInit;
 import lnhub.protocol.wire.SpliceLocked;
 import lnhub.protocol.wire.Stfu;
 import lnhub.protocol.wire.TlvStream;
+import lnhub.protocol.wire.TxAbort;
+import lnhub.protocol.wire.TxAckRbf;
 import lnhub.protocol.wire.TxAddOutput;
 import lnhub.protocol.wire.TxComplete;
 import lnhub.protocol.wire.TxInitRbf;
@@ -29,6 +34,7 @@ import lnhub.protocol.wire.UpdateAddHtlc;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -198,6 +204,37 @@ class SpliceRulesTest {
         assertThat(channel.alice.refusal()).contains("the peer has aborted the splice", cause);
         assertThat(channel.sides()).allMatch(side -> side.funded().splices().pending().isEmpty());
         Expect.healthy(channel.pair);
+    }
+
+    @ParameterizedTest(name = "from {0} to {1} sat/kw")
+    @CsvSource({"253, 263, false", "253, 277, false", "253, 278, true", "2400, 2499, false", "2400, 2500, true"})
+    void thePeersReplacementPays25SatPerKwAndA24thMore(int firstPerKw, int nextPerKw, boolean accepted) {
+        SplicedPair channel = new SplicedPair();
+        channel.alice.ask(false, firstPerKw, channel.alice.in(100_000, firstPerKw));
+        channel.exchange();
+        channel.alice.bump();
+        TxInitRbf init = channel.exchangeUntil(channel.alice, TxInitRbf.class);
+
+        channel.bob.end.receive(Records.with(init, "feeratePerKw", nextPerKw));
+
+        assertThat(channel.bob.end.sent.getLast()).isInstanceOf(accepted ? TxAckRbf.class : TxAbort.class);
+    }
+
+    /** Core Lightning's count: 42 for the common fields, 387 for the funding input, 172 and 124 for the outputs. */
+    @ParameterizedTest(name = "{0} sat/kw")
+    @ValueSource(ints = {253, 1_000, 1_250, 25_000})
+    void ourSplicesPayForTheWeightThatAnyPeerCounts(int feeratePerKw) {
+        SplicedPair.Side alice = new SplicedPair().alice;
+        long weight = 42 + 387 + 172 + 124;
+        Contribution tooCheap = alice.in(100_000, feeratePerKw - 100);
+
+        Contribution out = SplicePlan.out(new TransactionOutput(100_000, alice.end.node.coinScript()), feeratePerKw);
+        Contribution in = SplicePlan.in(alice.funded(), tooCheap, feeratePerKw);
+
+        assertThat(-out.sat() - 100_000).isEqualTo(Math.ceilDiv(weight * feeratePerKw, 1000));
+        assertThat(in.sat()).isEqualTo(100_000);
+        assertThat(alice.earnedSat - in.sat() - in.outputs().getFirst().amountSat())
+                .isEqualTo(Math.ceilDiv((weight + FeeInput.P2WPKH_WEIGHT) * feeratePerKw, 1000));
     }
 
     /** Bob is shown a channel in which Alice has less than she thinks. */
