@@ -53,9 +53,9 @@ public record SpliceAttempt(Funding funding, Stage stage, boolean initiator, boo
         return stage == Stage.SIGNED || stage == Stage.COMPLETE;
     }
 
-    /** Whether neither side can have signed it yet. A peer that has must close the channel if we forget it. */
+    /** Until our commitment_signed (BOLT 2). A peer that has received it may close the channel if we forget it. */
     public boolean canBeWithdrawn() {
-        return stage == Stage.NEGOTIATED || stage == Stage.COMMITTED && signsFirst;
+        return stage == Stage.NEGOTIATED;
     }
 
     public SpliceAttempt committed(List<Bytes> walletWitnesses) {

@@ -174,7 +174,7 @@ public record Splicing(Normal state, Context context) {
         return over ? Quiescing.resume(state, link, context) : Decision.none(link);
     }
 
-    /** What nobody can have signed is dropped. For any other candidate the next connection is quiescent again. */
+    /** A candidate stays once we have sent commitment_signed for it: the next connection is quiescent again. */
     private Decision timeOut(Link link) {
         if (!link.quiescence().isActive()) {
             return Quiescing.reconnectIfUnanswered(state, link, context);

@@ -18,10 +18,12 @@ import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelMessage;
+import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.SpliceInit;
 import lnhub.protocol.wire.Stfu;
 import lnhub.protocol.wire.TlvStream;
+import lnhub.protocol.wire.TxAbort;
 import lnhub.protocol.wire.TxSignatures;
 import lnhub.protocol.wire.UpdateAddHtlc;
 import lnhub.protocol.wire.UpdateFee;
@@ -174,6 +176,24 @@ class QuiescingTest {
         after(60_000, alice);
         channel.reconnect();
 
+        assertThat(alice.answers).singleElement().isInstanceOf(Effect.Outcome.FundingPublished.class);
+        Expect.healthy(channel.pair);
+    }
+
+    /** Bob signs first, and Alice's commitment_signed never reaches him. */
+    @Test
+    void aTimeoutKeepsACandidateWhoseCommitmentWeHaveSigned() {
+        pause();
+        channel.exchangeUntil(alice, CommitmentSigned.class);
+        bob.preparing.ifPresent(_ -> bob.prepare());
+        alice.end.wire.clear();
+        channel.deliver(bob);
+
+        after(60_000, bob);
+        assertThat(bob.end.wantsDisconnect).isTrue();
+        channel.reconnect();
+
+        assertThat(bob.end.sent(TxAbort.class)).isEmpty();
         assertThat(alice.answers).singleElement().isInstanceOf(Effect.Outcome.FundingPublished.class);
         Expect.healthy(channel.pair);
     }
