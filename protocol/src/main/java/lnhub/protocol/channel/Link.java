@@ -30,13 +30,12 @@ import lnhub.protocol.wire.TlvStream;
  * @param negotiation what has been said of a channel that does not exist yet
  * @param closingFees how far the fee of a legacy close is negotiated
  * @param chain what this channel has been told of the chain beyond what it records
- * @param half the peer's announcement_signatures, where they came before they could be checked
  * @param patience with what went wrong between us and the peer; it outlives the connection
  * @param closingProposals how far a close with option_simple_close is
  */
 public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Update> proposed,
         List<Update> received, Signing signing, ShutdownDue shutdown, Acks acks, Optional<OpeningTerms> negotiation,
-        ClosingFees closingFees, VolatileChainState chain, Optional<AnnouncementSignatures> half, Patience patience,
+        ClosingFees closingFees, VolatileChainState chain, AnnouncementExchange halves, Patience patience,
         ClosingProposals closingProposals, Quiescence quiescence,
         CommitmentBatch batch) implements UnsignedUpdates {
 
@@ -63,7 +62,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public static final Link DOWN = new Link(Phase.DOWN, Optional.empty(), List.of(), List.of(), Signing.NONE,
             ShutdownDue.NOT, Acks.NONE, Optional.empty(), ClosingFees.NONE, VolatileChainState.UNKNOWN,
-            Optional.empty(), Patience.NEW, ClosingProposals.NONE, Quiescence.NONE, CommitmentBatch.NONE);
+            AnnouncementExchange.NONE, Patience.NEW, ClosingProposals.NONE, Quiescence.NONE, CommitmentBatch.NONE);
 
     /** A peer's slip or a race is over after a reconnection or two. */
     private static final int MOST_REFUSALS = 5;
@@ -177,27 +176,27 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     /** What survives a disconnection: acknowledgements do not belong to the connection. */
     public Link disconnected() {
         return new Link(Phase.DOWN, Optional.empty(), List.of(), List.of(), Signing.NONE, ShutdownDue.NOT, acks,
-                Optional.empty(), closingFees, chain, Optional.empty(), patience, closingProposals, Quiescence.NONE,
-                CommitmentBatch.NONE);
+                Optional.empty(), closingFees, chain, AnnouncementExchange.NONE, patience, closingProposals,
+                Quiescence.NONE, CommitmentBatch.NONE);
     }
 
     public Link connected(Phase phase, Command.PeerFeatures features) {
         return new Link(phase, Optional.of(features), List.of(), List.of(), Signing.NONE, ShutdownDue.NOT,
                 phase == Phase.UP ? acks.assured(StateTrust.SIGNED) : acks.overANewConnection(), Optional.empty(),
-                closingFees.connected(), chain, Optional.empty(), patience.overANewConnection(),
+                closingFees.connected(), chain, AnnouncementExchange.NONE, patience.overANewConnection(),
                 closingProposals.connected(), Quiescence.NONE, CommitmentBatch.NONE);
     }
 
     public Link resumed(Phase phase) {
         return new Link(phase, features, proposed, received, signing, shutdown,
-                acks.assured(StateTrust.REESTABLISHED), negotiation, closingFees, chain, half, patience,
+                acks.assured(StateTrust.REESTABLISHED), negotiation, closingFees, chain, halves, patience,
                 closingProposals, quiescence, batch);
     }
 
     /** The peer sends channel_ready first, and channel_reestablish only once it has ours. */
     public Link readyFirst() {
         return new Link(Phase.READY_FIRST, features, proposed, received, signing, shutdown, acks, negotiation,
-                closingFees, chain, half, patience, closingProposals, quiescence, batch);
+                closingFees, chain, halves, patience, closingProposals, quiescence, batch);
     }
 
     /** Without its unknown records, which a stranger can make a hundred kilobytes. */
@@ -228,7 +227,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
     /** The peer has signed what we take. */
     public Link accepting() {
         return new Link(Phase.UP, features, proposed, received, signing, shutdown, acks.assured(StateTrust.SIGNED),
-                negotiation, closingFees, chain, half, patience.accepting(), closingProposals, quiescence, batch);
+                negotiation, closingFees, chain, halves, patience.accepting(), closingProposals, quiescence, batch);
     }
 
     public Link awaiting(Optional<Patience.Awaited> answer) {
@@ -241,17 +240,25 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public Link with(Patience patience) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals, quiescence, batch);
+                chain, halves, patience, closingProposals, quiescence, batch);
     }
 
     private Link withHalf(Optional<AnnouncementSignatures> half) {
+        return with(new AnnouncementExchange(half, halves.ours()));
+    }
+
+    public Link with(AnnouncementExchange.Ours ours) {
+        return with(new AnnouncementExchange(halves.early(), ours));
+    }
+
+    private Link with(AnnouncementExchange halves) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals, quiescence, batch);
+                chain, halves, patience, closingProposals, quiescence, batch);
     }
 
     public Link proposing(Update update) {
         return new Link(phase, features, append(proposed, update), received, signing, shutdown, acks, negotiation,
-                closingFees, chain, half, patience, closingProposals, quiescence, batch);
+                closingFees, chain, halves, patience, closingProposals, quiescence, batch);
     }
 
     public Link receiving(Update update) {
@@ -260,14 +267,14 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public Link receiving(List<Update> received) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals, quiescence, batch);
+                chain, halves, patience, closingProposals, quiescence, batch);
     }
 
     /** After our commitment_signed: nothing of ours is unsigned. */
     public Link signed() {
         boolean fee = proposed.stream().anyMatch(Update.Fee.class::isInstance);
         return new Link(phase, features, List.of(), received, Signing.NONE, shutdown, acks, negotiation, closingFees,
-                chain, half, fee ? patience.withoutObjection() : patience, closingProposals, quiescence, batch);
+                chain, halves, fee ? patience.withoutObjection() : patience, closingProposals, quiescence, batch);
     }
 
     /**
@@ -285,37 +292,37 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public Link signing(Signing signing) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals, quiescence, batch);
+                chain, halves, patience, closingProposals, quiescence, batch);
     }
 
     public Link shutdown(ShutdownDue shutdown) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals, quiescence, batch);
+                chain, halves, patience, closingProposals, quiescence, batch);
     }
 
     public Link with(Acks acks) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals, quiescence, batch);
+                chain, halves, patience, closingProposals, quiescence, batch);
     }
 
     public Link with(Optional<OpeningTerms> negotiation) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals, quiescence, batch);
+                chain, halves, patience, closingProposals, quiescence, batch);
     }
 
     public Link with(ClosingFees fees) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, fees,
-                chain, half, patience, closingProposals, quiescence, batch);
+                chain, halves, patience, closingProposals, quiescence, batch);
     }
 
     public Link with(ClosingProposals closingProposals) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals, quiescence, batch);
+                chain, halves, patience, closingProposals, quiescence, batch);
     }
 
     public Link with(Quiescence quiescence) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees, chain,
-                half, patience, closingProposals, quiescence, batch);
+                halves, patience, closingProposals, quiescence, batch);
     }
 
     public Link at(SpliceStep step) {
@@ -324,7 +331,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public Link with(CommitmentBatch batch) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees, chain,
-                half, patience, closingProposals, quiescence, batch);
+                halves, patience, closingProposals, quiescence, batch);
     }
 
     /** What a command of the chain's says of how far it has been told. */
@@ -382,7 +389,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, List<Up
 
     public Link with(VolatileChainState chain) {
         return new Link(phase, features, proposed, received, signing, shutdown, acks, negotiation, closingFees,
-                chain, half, patience, closingProposals, quiescence, batch);
+                chain, halves, patience, closingProposals, quiescence, batch);
     }
 
     public Link taking(long htlcId) {

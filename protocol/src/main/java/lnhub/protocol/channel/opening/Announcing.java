@@ -1,6 +1,7 @@
 package lnhub.protocol.channel.opening;
 
 import java.util.Optional;
+import lnhub.protocol.channel.AnnouncementExchange.Ours;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.DecisionDraft;
@@ -40,35 +41,47 @@ public final class Announcing {
         DecisionDraft draft = new DecisionDraft(link);
         int beyond = state.depth(height) - context.policy().announceDepth();
         // A block may have been missed: until the peer's half is there, ours is offered again.
-        if (beyond == 0 || beyond > 0 && state.funded().funding().remoteAnnouncement().isEmpty()) {
+        if (beyond == 0 || beyond > 0
+                && (state.funded().funding().remoteAnnouncement().isEmpty() || link.halves().ours() == Ours.DUE)) {
+            draft.link(link.with(Ours.DUE));
             announce(state, draft, context);
         }
         return draft.decision();
     }
 
-    /** Sends our half where it may be sent, and the whole where the peer's half is known. */
+    /**
+     * Sends our half if it is due, and gives gossip the whole if the peer's half is known. Ours is due while we lack
+     * the peer's, and when the peer asks for it. A peer without option_splice may have no way to ask.
+     */
     public static void announce(Normal state, DecisionDraft draft, Context context) {
-        Optional<AnnouncementSignatures> early = draft.link().half();
-        if (early.isPresent() && draft.link().isUp() && !state.funded().isOnTrust()) {
-            draft.link(draft.link().forgettingHalf());
-            send(takingEarly(state, early.get(), draft, context), draft, context);
-        } else {
-            send(state, draft, context);
+        Link link = draft.link();
+        Optional<AnnouncementSignatures> early = link.halves().early()
+                .filter(_ -> link.isUp() && !state.funded().isOnTrust());
+        if (early.isPresent()) {
+            draft.link(link.forgettingHalf().with(Ours.DUE));
+        } else if (state.funded().funding().remoteAnnouncement().isEmpty() || !link.has(Features.SPLICE)) {
+            draft.link(link.with(Ours.DUE));
         }
+        send(early.map(half -> takingEarly(state, half, draft, context)).orElse(state), draft, context);
     }
 
     private static void send(Normal state, DecisionDraft draft, Context context) {
-        if (!isAllowed(state, draft.link(), context)) {
-            return;
+        sendIfDue(state, draft, context);
+        state.funded().funding().remoteAnnouncement().filter(_ -> isAllowed(state, draft.link(), context))
+                .ifPresent(half -> draft.effect(new Effect.AnnounceChannel(complete(state, half, context),
+                        state.funded().funding().capacitySat(), state.funded().funding().outPoint())));
+    }
+
+    /** Not while the channel is quiescent: Core Lightning disconnects at it while it waits for tx_signatures. */
+    public static void sendIfDue(Normal state, DecisionDraft draft, Context context) {
+        Link link = draft.link();
+        if (link.halves().ours() == Ours.DUE && !link.quiescence().isActive() && isAllowed(state, link, context)) {
+            ChannelAnnouncement unsigned = unsigned(state, context);
+            draft.effect(new Effect.Send(new AnnouncementSignatures(state.funded().params().channelId(),
+                    state.funded().shortChannelId().orElseThrow(), context.nodeKey().signChannelAnnouncement(unsigned),
+                    context.signer().signAnnouncement(unsigned), TlvStream.EMPTY)));
+            draft.link(link.with(Ours.SENT));
         }
-        ChannelParams params = state.funded().params();
-        ChannelAnnouncement unsigned = unsigned(state, context);
-        draft.effect(new Effect.Send(new AnnouncementSignatures(params.channelId(),
-                state.funded().shortChannelId().orElseThrow(), context.nodeKey().signChannelAnnouncement(unsigned),
-                context.signer().signAnnouncement(unsigned), TlvStream.EMPTY)));
-        state.funded().funding().remoteAnnouncement().ifPresent(half -> draft.effect(
-                new Effect.AnnounceChannel(complete(state, half, context), state.funded().funding().capacitySat(),
-                        state.funded().funding().outPoint())));
     }
 
     private static boolean isAllowed(Normal state, Link link, Context context) {
@@ -83,7 +96,10 @@ public final class Announcing {
         }
         DecisionDraft draft = new DecisionDraft(link);
         Normal after = taking(state, message, draft, context);
-        if (after != state) {
+        // A repetition is answered once on a connection, or two nodes would answer each other for ever.
+        if (after != state || link.halves().ours() == Ours.NOT_DUE
+                && state.funded().shortChannelId().equals(Optional.of(message.shortChannelId()))) {
+            draft.link(draft.link().with(Ours.DUE));
             send(after, draft, context);
         }
         return draft.decision();

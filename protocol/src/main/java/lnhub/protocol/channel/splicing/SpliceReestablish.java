@@ -1,6 +1,7 @@
 package lnhub.protocol.channel.splicing;
 
 import java.util.Optional;
+import lnhub.protocol.channel.AnnouncementExchange;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.DecisionDraft;
@@ -70,9 +71,15 @@ public final class SpliceReestablish {
         }
         Decision signing = resumeSigning(open, link, SpliceTlvs.nextFunding(theirs), context);
         Normal after = (Normal) signing.appliedTo(open);
-        return SpliceTlvs.currentFundingLocked(theirs).map(locked ->
-                signing.and(new SpliceLock(after, context).receivedIfNews(locked.txid(), signing.link())))
-                .orElse(signing);
+        return SpliceTlvs.currentFundingLocked(theirs)
+                .map(locked -> signing.and(locked(after, signing.link(), locked, context))).orElse(signing);
+    }
+
+    /** Its flag asks for our announcement_signatures of that funding (BOLT 7). */
+    private static Decision locked(Normal state, Link link, SpliceTlvs.NamedFunding theirs, Context context) {
+        boolean asks = theirs.retransmit() && theirs.txid().equals(state.funded().funding().txid());
+        return new SpliceLock(state, context).receivedIfNews(theirs.txid(),
+                asks ? link.with(AnnouncementExchange.Ours.DUE) : link);
     }
 
     private static Decision resumeSigning(Normal state, Link link, Optional<SpliceTlvs.NamedFunding> theirs,

@@ -9,6 +9,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Decision;
+import lnhub.protocol.channel.DecisionDraft;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
@@ -18,6 +19,7 @@ import lnhub.protocol.channel.candidates.SpliceAttempt;
 import lnhub.protocol.channel.candidates.SpliceRequest;
 import lnhub.protocol.channel.forwarding.Disconnection;
 import lnhub.protocol.channel.limits.Violation;
+import lnhub.protocol.channel.opening.Announcing;
 import lnhub.protocol.channel.quiescence.Quiescing;
 import lnhub.protocol.interactivetx.NegotiationFailure;
 import lnhub.protocol.units.Bytes32;
@@ -171,7 +173,13 @@ public record Splicing(Normal state, Context context) {
         SpliceStep step = link.quiescence().step();
         boolean over = step instanceof SpliceStep.Over
                 || step instanceof SpliceStep.Signing && state.funded().splices().incomplete().isEmpty();
-        return over ? Quiescing.resume(state, link, context) : Decision.none(link);
+        if (!over) {
+            return Decision.none(link);
+        }
+        Decision resumed = Quiescing.resume(state, link, context);
+        DecisionDraft draft = new DecisionDraft(resumed.link());
+        Announcing.sendIfDue(state, draft, context);
+        return resumed.and(draft.decision());
     }
 
     /** A candidate stays once we have sent commitment_signed for it: the next connection is quiescent again. */

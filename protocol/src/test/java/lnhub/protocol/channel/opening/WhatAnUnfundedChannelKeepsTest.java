@@ -66,7 +66,7 @@ class WhatAnUnfundedChannelKeepsTest {
         Link link = pair.bob.tell(new Command.FromPeer(new AnnouncementSignatures(params.channelId(),
                 ShortChannelId.of(1, 1, 0), Unfunded.NONE, Unfunded.NONE, records))).link();
 
-        assertThat(link.half().map(half -> half.tlvs().records().size()).orElse(0)).isZero();
+        assertThat(link.halves().early().map(half -> half.tlvs().records().size()).orElse(0)).isZero();
     }
 
     /** Its outputs pay nothing to an empty script, in nine bytes each. */

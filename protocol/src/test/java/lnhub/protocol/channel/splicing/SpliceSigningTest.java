@@ -3,6 +3,7 @@ package lnhub.protocol.channel.splicing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Effect;
@@ -15,6 +16,7 @@ import lnhub.protocol.channel.kit.Records;
 import lnhub.protocol.channel.kit.SplicedPair;
 import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.SpliceTlvs;
 import lnhub.protocol.wire.StartBatch;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What must be there before our tx_signatures leaves, and what holds once it has. Bob signs first. */
 class SpliceSigningTest {
@@ -99,6 +102,51 @@ class SpliceSigningTest {
         assertThat(bob.chain.alerts).hasSize(alerted ? 1 : 0).allMatch(text -> text.contains("not the agreed 1000"));
         channel.mine(6);
         assertThat(bob.funded().funding().outPoint()).isEqualTo(channel.fundings.getLast());
+    }
+
+    private void lockAndAnnounce() {
+        channel.exchange();
+        for (SplicedPair.Side side : channel.sides()) {
+            side.end.entity.state = new Normal(side.funded().with(Records.with(side.end.commitments(), "params",
+                    Records.with(side.funded().params(), "announced", true))));
+        }
+        channel.mine(6);
+    }
+
+    @ParameterizedTest(name = "the peer lacks them: {0}")
+    @ValueSource(booleans = {false, true})
+    void announcementSignaturesAreRepeatedOnlyWhenAskedAndAfterTxSignatures(boolean lacks) {
+        lockAndAnnounce();
+        alice.spliceOut(100_000);
+        channel.exchangeUntil(bob, TxSignatures.class);
+        assertThat(channel.sides()).allMatch(side -> side.funded().funding().remoteAnnouncement().isPresent());
+        if (lacks) {
+            bob.end.entity.state = new Normal(bob.funded().with(bob.end.commitments()
+                    .with(Records.with(bob.funded().funding(), "remoteAnnouncement", Optional.empty()))));
+        }
+        channel.sides().forEach(side -> side.end.sent.clear());
+
+        channel.reconnect();
+
+        for (SplicedPair.Side side : channel.sides()) {
+            assertThat(side.end.sent.stream().takeWhile(message -> !(message instanceof TxSignatures)))
+                    .noneMatch(AnnouncementSignatures.class::isInstance);
+            assertThat(side.end.sent(AnnouncementSignatures.class).isEmpty()).isEqualTo(!lacks);
+            assertThat(side.funded().funding().remoteAnnouncement()).isPresent();
+        }
+    }
+
+    @Test
+    void repeatedAnnouncementSignaturesAreAnsweredOnceOnAConnection() {
+        lockAndAnnounce();
+        AnnouncementSignatures theirs = bob.end.sent(AnnouncementSignatures.class).getLast();
+        channel.reconnect();
+        alice.end.sent.clear();
+
+        alice.end.receive(theirs);
+        alice.end.receive(theirs);
+
+        assertThat(alice.end.sent(AnnouncementSignatures.class)).hasSize(1);
     }
 
     @Test
