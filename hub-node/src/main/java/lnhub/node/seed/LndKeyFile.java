@@ -24,7 +24,7 @@ import lnhub.protocol.units.Bytes;
 public record LndKeyFile(LndRootKey rootKey, int usedAddresses) {
     public static final String NAME = "lnd-root-key.txt";
     private static final String PURPOSE = "lnd root key";
-    private static final Pattern LINES = Pattern.compile("\uFEFF?\\s*((?:\\p{XDigit}{2}){112})\\s+(\\d{1,9})\\s*");
+    private static final Pattern LINES = Pattern.compile("\\s*((?:\\p{XDigit}{2}){112})\\s+(\\d{1,9})\\s*");
     private static final int MAX_ADDRESSES = 999_999_999;
 
     public LndKeyFile {
@@ -43,7 +43,7 @@ public record LndKeyFile(LndRootKey rootKey, int usedAddresses) {
             return Optional.empty();
         }
         String remedy = "move it away, and write it again with \"hub import-lnd key\"";
-        Matcher lines = LINES.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+        Matcher lines = LINES.matcher(SeedText.decode(file.toString(), Files.readAllBytes(file)));
         if (!lines.matches()) {
             throw new IOException(file + " is damaged: " + remedy);
         }

@@ -2,7 +2,6 @@ package lnhub.node.seed;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -89,14 +88,16 @@ public final class Passphrase {
         } catch (IOException unreadable) {
             throw new IOException("the passphrase file " + file + " is missing or cannot be read", unreadable);
         }
-        String text = new String(bytes, StandardCharsets.UTF_8).replaceAll("\\A\uFEFF|[\r\n]+\\z", "");
-        if (text.isEmpty()) {
-            throw new IOException("the passphrase file " + file + " is empty");
+        String source = "the passphrase file " + file;
+        if (bytes.length > MAX_BYTES) {
+            throw new IOException(source + " is longer than " + MAX_BYTES + " bytes");
         }
-        if (bytes.length > MAX_BYTES || text.lines().count() > 1 || text.indexOf(UNDECODED) >= 0
-                || text.indexOf(0) >= 0) {
-            throw new IOException("the passphrase file " + file + " must hold one line of UTF-8, of at most "
-                    + MAX_BYTES + " bytes");
+        String text = SeedText.decode(source, bytes).replaceFirst("[\r\n]+\\z", "");
+        if (text.isEmpty()) {
+            throw new IOException(source + " is empty");
+        }
+        if (text.lines().count() > 1) {
+            throw new IOException(source + " must hold one line of UTF-8");
         }
         return text;
     }

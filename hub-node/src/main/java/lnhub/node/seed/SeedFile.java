@@ -47,13 +47,12 @@ public final class SeedFile {
     }
 
     public static SeedFile read(Path file) throws IOException {
-        return parse(file.toString(), Files.readString(file, StandardCharsets.UTF_8));
+        return parse(file.toString(), SeedText.decode(file.toString(), Files.readAllBytes(file)));
     }
 
     /** @param source where the text is from, for errors */
     static SeedFile parse(String source, String text) throws IOException {
-        List<String> lines = text.replace("\uFEFF", "").lines().map(String::strip).filter(line -> !line.isEmpty())
-                .toList();
+        List<String> lines = text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
         if (lines.isEmpty()) {
             throw new IOException(source + " is empty; it should hold the mnemonic of 24 words");
         }

@@ -3,7 +3,6 @@ package lnhub.node.seed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +66,7 @@ final class ShellTerminal implements Terminal {
         try {
             return bash(READ, options, question);
         } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            throw new UncheckedIOException(failed.getMessage(), failed);
         }
     }
 
@@ -75,8 +74,7 @@ final class ShellTerminal implements Terminal {
     private static Optional<String> bash(String script, String first, String second) throws IOException {
         Process bash = new ProcessBuilder("bash", "-p", "-c", script, "hub", first, second)
                 .redirectInput(Redirect.INHERIT).redirectError(Redirect.INHERIT).start();
-        String printed = new String(bash.getInputStream().readAllBytes(),
-                Charset.forName(System.getProperty("native.encoding"), StandardCharsets.UTF_8));
+        String printed = SeedText.decode("what was typed", bash.getInputStream().readAllBytes());
         return bash.onExit().join().exitValue() == 0 ? Optional.of(printed) : Optional.empty();
     }
 }

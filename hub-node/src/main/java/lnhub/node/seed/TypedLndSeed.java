@@ -13,9 +13,9 @@ import lnhub.protocol.crypto.LndRootKey;
 public final class TypedLndSeed {
     /** Any extended key, so that an xpub or a mistyped key is refused as that and not as words. */
     private static final Pattern EXTENDED_KEY = Pattern.compile("\\b[a-zA-Z]p(?:rv|ub)\\p{Alnum}{20,}");
-    /** What "lncli create" prints around the words. */
-    private static final Pattern FRAME =
-            Pattern.compile("\\s*(-+ ?(BEGIN|END) LND CIPHER SEED.*|!!!.* SEED .*|lnd successfully initialized!\\s*)");
+    /** What stands around the words: the lines of "lncli create", or the rest of GenSeed's JSON or of a code block. */
+    private static final Pattern FRAME = Pattern.compile("\\s*(-+ ?(BEGIN|END) LND CIPHER SEED.*|!!!.* SEED .*"
+            + "|lnd successfully initialized!|[\\]})][\\]}),;\\s]*|\"enciphered_seed\".*|```)\\s*");
 
     private TypedLndSeed() {
     }
@@ -53,13 +53,21 @@ public final class TypedLndSeed {
             }
             List<String> words = TypedSeed.words(text).aezeed();
             String passphrase = passphraseFile.isPresent() ? Passphrase.read(passphraseFile.get()) : otherwise.get();
-            return Aezeed.decipher(words, passphrase).orElseThrow(() -> new IOException(passphrase.isEmpty()
-                    ? "lnd's words are right, but they have a passphrase, and none was given"
-                    : "lnd's words are right, but their passphrase is wrong. It is the one that was chosen with the"
-                            + " words, if any, and not the wallet's password"));
+            return Aezeed.decipher(words, passphrase).orElseThrow(() -> new IOException("lnd's words are right, but "
+                    + whyLocked(words, passphrase)));
         } catch (IllegalArgumentException invalid) {
             throw new IOException("this is not lnd's seed or root key: " + invalid.getMessage());
         }
+    }
+
+    private static String whyLocked(List<String> words, String passphrase) {
+        if (passphrase.isEmpty()) {
+            return "they have a passphrase, and none was given";
+        }
+        String where = " (on standard input it is the line after the words)";
+        return Aezeed.decipher(words, "").isPresent() ? "they have no passphrase, and one was given" + where
+                : "their passphrase is wrong" + where + ". It is the one that was chosen with the words, and not the"
+                        + " wallet's password";
     }
 
     private static Optional<String> extendedKey(String text) {

@@ -2,7 +2,6 @@ package lnhub.node.seed;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -76,8 +75,7 @@ public final class TypedSeed {
         if (bytes.length > MAX_BYTES) {
             throw new IOException("the text with the seed is longer than " + MAX_BYTES + " bytes: give only its words");
         }
-        boolean utf16 = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe;
-        return new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+        return SeedText.decode("the input with the seed", bytes);
     }
 
     /**
@@ -98,7 +96,7 @@ public final class TypedSeed {
     }
 
     private static boolean isEncrypted(String text) {
-        return SeedCipher.isEncrypted(text.replace("\uFEFF", "").strip());
+        return SeedCipher.isEncrypted(text.strip());
     }
 
     static WrittenWords words(String text) {

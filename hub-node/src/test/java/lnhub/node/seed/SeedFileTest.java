@@ -101,8 +101,8 @@ class SeedFileTest {
         return Stream.of(Arguments.of("wrong".getBytes(StandardCharsets.UTF_8), "the passphrase does not open"),
                 Arguments.of("\n".getBytes(StandardCharsets.UTF_8), "is empty"),
                 Arguments.of((SECRET + "\nmore").getBytes(StandardCharsets.UTF_8), "one line of UTF-8"),
-                Arguments.of(SECRET.getBytes(StandardCharsets.ISO_8859_1), "one line of UTF-8"),
-                Arguments.of(SECRET.getBytes(StandardCharsets.UTF_16), "one line of UTF-8"));
+                Arguments.of(SECRET.getBytes(StandardCharsets.ISO_8859_1), "not text in UTF-8"),
+                Arguments.of(SECRET.getBytes(StandardCharsets.UTF_16), "not text in UTF-8"));
     }
 
     @ParameterizedTest(name = "{index}: {1}")

@@ -63,6 +63,10 @@ class TypedLndSeedTest {
         return WARNING + "\n" + block(line) + "\n" + WARNING + "\nlnd successfully initialized!\n";
     }
 
+    private static String jsonArray(String line) {
+        return "[\n  \"" + line.replace(" ", "\",\n  \"") + "\"\n]";
+    }
+
     private static String changed(Consumer<List<String>> slip) {
         List<String> words = new ArrayList<>(List.of(PLAIN.split(" ")));
         slip.accept(words);
@@ -73,6 +77,8 @@ class TypedLndSeedTest {
         return Stream.of(PLAIN, "\uFEFF" + PLAIN.toUpperCase(Locale.ROOT) + "\r\n\r\n", printed(PLAIN),
                 "Seed: " + PLAIN.replaceAll("(\\w{4})\\w+", "$1"), LOCKED + "\r\n" + PASSPHRASE + "\r\n",
                 LOCKED.replace(' ', '\n') + "\n" + PASSPHRASE, printed(LOCKED) + PASSPHRASE + "\n", TPRV,
+                jsonArray(PLAIN), jsonArray(LOCKED) + "\n" + PASSPHRASE, "```\n" + PLAIN + "\n```\n",
+                "{\n\"cipher_seed_mnemonic\": " + jsonArray(PLAIN) + ",\n\"enciphered_seed\": \"AEUt3w==\"\n}\n",
                 "\nYour BIP32 HD root key is: " + BIP32_ROOT.serializePrivB58(BitcoinNetwork.MAINNET) + "\n");
     }
 
@@ -90,7 +96,8 @@ class TypedLndSeedTest {
     }
 
     static Stream<String> typed() {
-        return Stream.of(PLAIN + "\n\n", LOCKED + "\n" + PASSPHRASE, block(LOCKED) + PASSPHRASE, TPRV);
+        return Stream.of(PLAIN + "\n\n", LOCKED + "\n" + PASSPHRASE, block(LOCKED) + PASSPHRASE, TPRV,
+                jsonArray(LOCKED) + "\n" + PASSPHRASE);
     }
 
     @ParameterizedTest(name = "{index}")
@@ -113,7 +120,8 @@ class TypedLndSeedTest {
                 Arguments.of(String.join(" ", bip39), "BIP 39 mnemonic, like the hub's own"),
                 Arguments.of(LOCKED, "none was given"),
                 Arguments.of(LOCKED + "\n" + PASSPHRASE.strip(), "passphrase is wrong"),
-                Arguments.of(PLAIN + "\n" + PASSPHRASE, "passphrase is wrong"),
+                Arguments.of(jsonArray(LOCKED), "none was given"),
+                Arguments.of(PLAIN + "\nKeep this paper safe", "they have no passphrase"),
                 Arguments.of(TPRV.substring(0, 100), "mistyped or cut off"),
                 Arguments.of(BIP32_ROOT.serializePubB58(BitcoinNetwork.MAINNET), "begins with xprv or tprv"));
     }

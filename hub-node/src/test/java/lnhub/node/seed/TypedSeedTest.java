@@ -25,6 +25,7 @@ import org.bitcoinj.crypto.MnemonicCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -127,9 +128,14 @@ class TypedSeedTest {
         assertThat(TypedSeed.parse(text, Optional.empty(), NONE).open(NONE).toMnemonic()).isEqualTo(WORDS);
     }
 
-    @Test
-    void aFileSavedAsUtf16IsRead() throws IOException {
-        assertThat(TypedSeed.read(new ByteArrayInputStream(("\uFEFF" + LINE).getBytes(StandardCharsets.UTF_16LE))))
-                .isEqualTo(LINE);
+    @ParameterizedTest
+    @CsvSource({"UTF-16, Seed", "UTF-16LE, Seed", "ISO-8859-1, Schl\u00fcssel"})
+    void anotherEncodingThanUtf8IsRefusedByName(String encoding, String label) throws IOException {
+        String note = label + ": " + LINE;
+
+        assertThat(TypedSeed.read(new ByteArrayInputStream(("\uFEFF" + note).getBytes(StandardCharsets.UTF_8))))
+                .isEqualTo(note);
+        assertThatThrownBy(() -> TypedSeed.read(new ByteArrayInputStream(note.getBytes(encoding))))
+                .hasMessageContainingAll("not text in UTF-8", "UTF-16", "Latin-1");
     }
 }
