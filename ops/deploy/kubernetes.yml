@@ -16,7 +16,11 @@ data:
         zmq-block = "tcp://bitcoind:28332"
         zmq-tx = "tcp://bitcoind:28333"
       }
-      journal { kind = postgres, url = "jdbc:postgresql://postgres:5432/hub", user = "hub" }
+      journal {
+        kind = postgres
+        url = "jdbc:postgresql://postgres:5432/hub?sslmode=verify-full&sslrootcert=/etc/hub/keys/postgres-ca.crt"
+        user = "hub"
+      }
 
       # For the API's certificate: the service hub-api, and this pod in the service hub, from any namespace.
       rpc.names = [

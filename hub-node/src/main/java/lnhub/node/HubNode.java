@@ -27,7 +27,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.TowerApi;
 import lnhub.actors.chain.Chain;
@@ -51,6 +50,7 @@ import lnhub.node.membership.ChainLag;
 import lnhub.node.membership.ClusterTransport;
 import lnhub.node.membership.DatabaseEpoch;
 import lnhub.node.membership.Membership;
+import lnhub.node.membership.OlderDatabaseOnce;
 import lnhub.node.membership.VersionWatch;
 import lnhub.node.seed.LndKeyFile;
 import lnhub.node.seed.Passphrase;
@@ -149,6 +149,7 @@ public final class HubNode implements RunningNode {
         if (config.health().isPresent()) {
             own(HealthServer.start(config.health().get(), () -> !lifetime.isStopping() && ready.getAsBoolean()));
         }
+        config.warnings().forEach(LOG::warn);
         FirstStart.check(config, journal, DATABASE_WITHIN);
         SecureRandom random = new SecureRandom();
         DataFolder folder = own(DataFolder.open(config.dataFolder()));
@@ -160,14 +161,15 @@ public final class HubNode implements RunningNode {
         nodeId = signer.nodeId();
         HikariDataSource tables = own(DatabaseStartup.open(journal, TABLE_CONNECTIONS, DATABASE_WITHIN));
         folder.shutJournal();
-        DatabaseEpoch.refuseEmpty(folder.path(), tables, config.journal().olderDatabase());
-        ImportedIdentity imported = ImportedIdentity.check(tables, keys, config);
+        OlderDatabaseOnce older = OlderDatabaseOnce.read(folder.path(), config.journal().olderDatabase());
+        DatabaseEpoch.refuseEmpty(folder.path(), tables, older.policy());
+        ImportedIdentity imported = ImportedIdentity.check(tables, keys, folder.path(), older.policy());
         prepareTables(tables, network);
         DataFolder.ProcessId process = folder.newProcess();
         Membership membership = membership(config, process, journal);
-        DatabaseEpoch epoch = own(DatabaseEpoch.open(folder.path(), tables, config.journal().olderDatabase(),
-                this::stop));
+        DatabaseEpoch epoch = own(DatabaseEpoch.open(folder.path(), tables, older.policy(), this::stop));
         membership.vouchBy(epoch);
+        older.databaseAccepted();
         membership.watch(versions);
 
         LastFeeRates feeRates = new LastFeeRates(folder.path());
@@ -197,7 +199,7 @@ public final class HubNode implements RunningNode {
         leaveWhenUnfit(membership, () -> Duration.between(view.reliableAt(chain), Instant.now()), pool, epoch);
         TowerApi towers = assembly.startWatchtowers(config.peers().watchtowers(), process.id());
         membership.join(system);
-        listen(config, seed, tables, towers);
+        listen(config, seed, tables, towers, older.policy());
         assembly.actors().keepPermanentPeers(config.peers().permanent());
         config.peers().seeds().ifPresent(assembly.actors()::bootstrapFrom);
         settle(chain, view, pool, random);
@@ -205,6 +207,7 @@ public final class HubNode implements RunningNode {
             // Last, so that the release before can still be started when this one does not.
             versions.commitNow();
         }
+        older.started();
         ready = this::takesPeers;
     }
 
@@ -301,7 +304,8 @@ public final class HubNode implements RunningNode {
     }
 
     /** For peers first: payments wait for them, and nobody's for the API. */
-    private void listen(NodeConfig config, NodeSeed seed, HikariDataSource tables, TowerApi towers) throws Exception {
+    private void listen(NodeConfig config, NodeSeed seed, HikariDataSource tables, TowerApi towers,
+            NodeConfig.OlderDatabase older) throws Exception {
         lightning = assembly.transport().listen(config.listen().getAddress().getHostAddress(),
                 config.listen().getPort());
         if (config.cluster().enabled()) {
@@ -311,10 +315,9 @@ public final class HubNode implements RunningNode {
         Path backups = DataFiles.networks(dataFolder).resolve(config.network());
         NodeApi node = assembly.api(config.network(), lightning, new KeptBackup(backups), this::stopAsTold, towers);
         own(BackupFile.keep(backups, node.channelBackups()));
-        assembly.actors().exchangeBackups(node, config.journal().olderDatabase() == NodeConfig.OlderDatabase.RECOVER);
-        List<String> wrongSettings = Stream.concat(config.misread().stream(), config.warnings().stream()).toList();
+        assembly.actors().exchangeBackups(node, older == NodeConfig.OlderDatabase.RECOVER);
         api = own(ApiServer.start(config.api().rpc(), config.api().rest(), node, access,
-                new ProcessControl(wrongSettings, databaseChecks, new LogLevels(), versions)));
+                new ProcessControl(config.warnings(), databaseChecks, new LogLevels(), versions)));
     }
 
     private ServerAccess access(NodeConfig config, NodeSeed seed, HikariDataSource tables) throws IOException {

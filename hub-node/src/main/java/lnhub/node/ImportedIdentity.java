@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
 import lnhub.actors.node.NodeSettings;
-import lnhub.node.config.NodeConfig;
+import lnhub.node.config.NodeConfig.OlderDatabase;
 import lnhub.node.seed.LndKeyFile;
 import lnhub.persistence.tables.LndImportTable;
 import lnhub.persistence.tables.LndImportTable.Import;
@@ -42,19 +42,16 @@ public final class ImportedIdentity {
      *
      * @throws IllegalStateException when the keys in the data folder and the database do not go together
      */
-    public static ImportedIdentity check(DataSource tables, NodeKeys keys, NodeConfig config) throws SQLException {
+    public static ImportedIdentity check(DataSource tables, NodeKeys keys, Path folder, OlderDatabase olderDatabase)
+            throws SQLException {
         LndImportTable table = new LndImportTable(tables);
         Optional<Import> found = table.find();
-        Path keyFile = config.dataFolder().resolve(LndKeyFile.NAME);
+        Path keyFile = folder.resolve(LndKeyFile.NAME);
         if (found.isPresent()) {
             refusal(found.get(), keys, keyFile).ifPresent(why -> {
                 throw new IllegalStateException(why);
             });
-            // The database has an owner already, so FirstStart takes this for a node that has run.
-            if (found.get().state() == State.READY && !config.misread().isEmpty()) {
-                throw new IllegalStateException(String.join("\n", config.misread()));
-            }
-        } else if (keys.lnd().isPresent() && config.journal().olderDatabase() != NodeConfig.OlderDatabase.RECOVER) {
+        } else if (keys.lnd().isPresent() && olderDatabase != OlderDatabase.RECOVER) {
             throw new IllegalStateException(keyFile + " has the root key of an lnd, but nothing was imported into this"
                     + " database: check hub.journal. Only if the node's database is lost, see \"Restore without a"
                     + " database\" in ops/guide/backup.md");

@@ -16,14 +16,13 @@ import java.util.stream.Stream;
 import lnhub.node.command.Hub;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.processes.LocalPostgres;
-import lnhub.protocol.units.Bytes32;
-import lnhub.protocol.units.ChannelRef;
+import lnhub.ops.access.ClientAccess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A start that would make a node by mistake is refused; one of a node that has run is not. */
+/** Starts that would make a node, or change one, by mistake. */
 @Tag("ci")
 @Timeout(600)
 class FirstStartIT {
@@ -40,31 +39,49 @@ class FirstStartIT {
     }
 
     @Test
-    void aMisreadSettingStopsOnlyANewNode() throws Exception {
+    void aMisreadSettingStopsEveryStart() throws Exception {
         try (TestNetwork network = new TestNetwork(folder)) {
             assertRefused(network.configure("hub", MISREAD), "as a rate is 100");
             network.stop(network.start("hub"));
-            HubNode again = network.start(network.configure("hub", MISREAD));
-            assertThat(again.assembly().actors().directory().policy(new ChannelRef(Bytes32.ZEROES))
-                    .feeProportionalMillionths()).as("as it did").isZero();
-            assertThat(firstFinding(again)).startsWith("A setting is wrong").contains("millionths");
+            assertThatThrownBy(() -> network.start(network.configure("hub", MISREAD)))
+                    .hasStackTraceContaining("as a rate is 100");
         }
     }
 
     @Test
-    void aSettingForARestoreIsOnThePageUntilItIsRemoved() throws Exception {
+    void onMainnetNoStartMakesASeed() throws Exception {
         try (TestNetwork network = new TestNetwork(folder)) {
-            HubNode restored = network.start(network.configure("hub", "journal.older-database = recover"));
-            assertThat(firstFinding(restored)).contains("older-database = recover", "Remove it");
+            assertRefused(network.configure("hub", "network = mainnet\njournal.h2-with-real-money = true"),
+                    "use \"hub init\"");
+        }
+    }
+
+    @Test
+    void trustThatIsLeftInTheFileAcceptsNoSecondOlderDatabase() throws Exception {
+        try (TestNetwork network = new TestNetwork(folder)) {
+            Path config = network.configure("hub", "");
+            Path database = config.resolveSibling(DataFolder.JOURNAL);
+            network.stop(network.start(config));
+            byte[] backup = Files.readAllBytes(database);
+            network.stop(network.start(config));
+
+            Files.write(database, backup);
+            HubNode restored = network.start(network.configure("hub", "journal.older-database = trust"));
+            assertThat(firstFinding(restored)).contains("older-database = trust", "Remove it");
             network.stop(restored);
-            assertThat(firstFinding(network.start(network.configure("hub", "")))).doesNotContain("older-database");
+            network.stop(network.start(config));
+
+            Files.write(database, backup);
+            assertThatThrownBy(() -> network.start(config)).hasStackTraceContaining("restored from an older backup")
+                    .hasStackTraceContaining("older-database-used");
         }
     }
 
     private static String firstFinding(HubNode node) throws Exception {
         try (HttpClient browser = HttpClient.newHttpClient()) {
             HttpRequest page = HttpRequest.newBuilder(URI.create("http://localhost:" + node.restAddress().getPort()
-                    + "/hub/overview")).build();
+                    + "/hub/overview")).header("Grpc-Metadata-macaroon",
+                            ClientAccess.of(node.dataFolder()).macaroon().orElseThrow()).build();
             return new ObjectMapper().readTree(browser.send(page, HttpResponse.BodyHandlers.ofString()).body())
                     .at("/findings/0/what").asText();
         }
@@ -74,7 +91,6 @@ class FirstStartIT {
     void aSecondProcessNeedsTheSeed() throws Exception {
         try (TestNetwork network = new TestNetwork(folder); LocalPostgres postgres = new LocalPostgres(folder)) {
             String cluster = ReleaseStore.journal(postgres.database()) + "cluster.enabled = true\n";
-            assertRefused(network.configure("first", cluster + MISREAD), "as a rate is 100");
             HubNode first = network.start(network.configure("first", cluster));
             assertRefused(network.configure("second", cluster), "the database belongs to node " + first.nodeId());
             network.stop(first);

@@ -43,7 +43,7 @@ final class ConfigCommand implements Runnable {
         public Integer call() {
             NodeConfig config = NodeConfig.of(NodeConfig.read(file));
             config.warnings().forEach(warning -> spec.commandLine().getErr().println("warning: " + warning));
-            List<String> faults = new ArrayList<>(config.misread());
+            List<String> faults = new ArrayList<>();
             // No fault at a start, which waits for a bitcoind that starts at the same time.
             config.chain().cookieFile().filter(cookie -> !Files.isReadable(cookie)).ifPresent(cookie -> faults.add(
                     "hub.chain.cookie-file " + cookie + " is missing or cannot be read: bitcoind writes it while it"

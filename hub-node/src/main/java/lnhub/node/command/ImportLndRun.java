@@ -95,9 +95,6 @@ final class ImportLndRun implements Callable<Integer> {
 
     private NodeConfig config(String network) throws IOException {
         NodeConfig config = hub.config();
-        if (!config.misread().isEmpty()) {
-            throw new IOException(String.join("\n", config.misread()));
-        }
         if (!config.network().equals(network)) {
             throw new IOException("lnd is on " + network + ", and hub.network is " + config.network());
         }

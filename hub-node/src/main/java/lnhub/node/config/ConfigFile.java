@@ -6,23 +6,17 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValue;
-import com.typesafe.config.ConfigValueFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import lnhub.actors.node.NodeActors;
 
-/** Parses a file of settings, and finds what in its text HOCON reads otherwise than it was meant. */
+/** Parses a file of settings, and refuses what in its text HOCON reads otherwise than it was meant. */
 final class ConfigFile {
-    /** Where the result of {@link #read} lists what was misread, for {@link NodeConfig#misread}. */
-    static final String MISREAD = "hub-process.misread-settings";
-
     private static final Pattern LND_CONF = Pattern.compile("(?mi)^\\W?\\s*(\\[(application options|bitcoind?)]"
             + "|((bitcoind?|btcd|neutrino|tor)\\.[a-z.]+|rpclisten|restlisten|externalip|debuglevel)\\s*=)");
     private static final char NOT_UTF_8 = '\uFFFD';
@@ -36,7 +30,7 @@ final class ConfigFile {
 
     /**
      * @return the file's settings above the defaults, resolved
-     * @throws IllegalArgumentException when it is not there or not HOCON
+     * @throws IllegalArgumentException when it is not there, is not HOCON, or would be misread
      */
     static Config read(Path file) {
         try {
@@ -55,10 +49,8 @@ final class ConfigFile {
 
     private Config read() {
         boolean pipe = Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
-        String text = pipe ? ConfigText.read(file) : text(file);
-        if (text.indexOf('\0') >= 0) {
-            throw unreadable("it is saved as UTF-16 (\"Unicode\" on Windows), or is no text: save it as UTF-8");
-        }
+        String text = pipe || Files.isRegularFile(file) ? ConfigText.read(file) : "";
+        UnquotedValues.misread(file, text).forEach(misread::add);
         Config own;
         Config all;
         try {
@@ -69,7 +61,7 @@ final class ConfigFile {
             all = aboveDefaults(own);
         } catch (ConfigException e) {
             refuseLndConf(text);
-            throw unreadable(Stream.concat(UnquotedValues.cutShort(file, text), UnquotedValues.withCommas(file, text))
+            throw unreadable(Stream.concat(misread.stream(), UnquotedValues.withCommas(file, text))
                     .findFirst().orElse(e.getMessage()));
         }
         if (!own.root().containsKey("hub")) {
@@ -77,23 +69,21 @@ final class ConfigFile {
         }
         misread.addAll(SettingNames.outsideHub(own, all));
         checkValues(all);
-        return all.withValue(MISREAD, ConfigValueFactory.fromIterable(misread));
+        if (!misread.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", misread));
+        }
+        return all;
     }
 
-    /** By their origins, so that included files are covered and a comment in Latin-1 does no harm. */
+    /** The values and not the text, so that a comment in Latin-1 does no harm. */
     private void checkValues(Config all) {
-        Set<Path> files = new TreeSet<>();
         for (Map.Entry<String, ConfigValue> setting : Settings.entries(all, "hub")) {
             ConfigOrigin origin = setting.getValue().origin();
-            if (origin.filename() != null && origin.resource() == null) {
-                files.add(Path.of(origin.filename()));
-            }
             if (setting.getValue().unwrapped().toString().indexOf(NOT_UTF_8) >= 0) {
                 misread.add("hub." + setting.getKey() + " is not in UTF-8 (" + origin.description()
                         + "): the file's encoding is probably Latin-1 or Windows-1252; save it as UTF-8");
             }
         }
-        files.forEach(each -> UnquotedValues.cutShort(each, text(each)).forEach(misread::add));
     }
 
     private void refuseLndConf(String text) {
@@ -101,11 +91,6 @@ final class ConfigFile {
             throw unreadable("it looks like an lnd.conf. The hub's settings are HOCON and have other names:"
                     + " ops/guide/from-lnd.md has the table of lnd's settings beside ours");
         }
-    }
-
-    /** Empty for a pipe, which can be read only once, and for what the parser will refuse in its own words. */
-    private static String text(Path source) {
-        return Files.isRegularFile(source) ? ConfigText.read(source) : "";
     }
 
     private IllegalArgumentException unreadable(String why) {

@@ -15,11 +15,12 @@ final class ConfigText {
     /** A bracket, or a string or comment, in which brackets do not count. */
     private static final Pattern TOKEN = Pattern.compile(
             "[\\[\\]{}]|\"{3}(?s:.*?)\"{3}|\"(?:[^\"\\\\\n]++|\\\\.)*+\"?|(?:#|//)[^\n]*+");
+    private static final Pattern BARE_CR = Pattern.compile("\r[^\r\n]");
 
     private ConfigText() {
     }
 
-    /** @throws IllegalArgumentException when it cannot be read or exceeds a limit */
+    /** @throws IllegalArgumentException when it cannot be read, is no text with lines, or exceeds a limit */
     static String read(Path file) {
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {
@@ -31,6 +32,13 @@ final class ConfigText {
             throw unreadable(file, "it is larger than " + MAX_MIB + " MiB");
         }
         String text = new String(bytes, StandardCharsets.UTF_8);
+        if (text.indexOf('\0') >= 0) {
+            throw unreadable(file, "it is saved as UTF-16 (\"Unicode\" on Windows), or is no text: save it as UTF-8");
+        }
+        if (BARE_CR.matcher(text).find()) {
+            throw unreadable(file, "it has lines that end with a bare CR, which HOCON reads as a space: save it with"
+                    + " LF or CRLF line ends");
+        }
         if (isTooDeep(text)) {
             throw unreadable(file, "its braces and brackets are nested deeper than " + MAX_DEPTH + " levels");
         }

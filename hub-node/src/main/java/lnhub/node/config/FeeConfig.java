@@ -19,8 +19,8 @@ public record FeeConfig(FeeSettings settings, Optional<Path> clockFile) {
     static FeeConfig read(Settings fees, String network) {
         FeeSettings.Mode mode = FeeSettings.Mode.valueOf(
                 fees.oneOf("mode", Set.of("off", "suggest", "auto")).toUpperCase(Locale.ROOT));
-        long floor = fees.exactInteger("floor-millionths", 0, FeeSettings.MAX_PPM);
-        long ceiling = fees.exactInteger("ceiling-millionths", 0, FeeSettings.MAX_PPM);
+        long floor = fees.integer("floor-millionths", 0, FeeSettings.MAX_PPM);
+        long ceiling = fees.integer("ceiling-millionths", 0, FeeSettings.MAX_PPM);
         if (ceiling < floor) {
             throw fees.wrong("ceiling-millionths", "at least hub.fees.floor-millionths, which is " + floor);
         }
@@ -29,7 +29,7 @@ public record FeeConfig(FeeSettings settings, Optional<Path> clockFile) {
             throw fees.wrong("clock-file", "empty except on regtest");
         }
         return new FeeConfig(new FeeSettings(mode, floor, ceiling, fees.flag("rebalance"),
-                fees.exactInteger("rebalance-budget-sat", 0, MAX_BUDGET_SAT) * 1000), clockFile);
+                fees.integer("rebalance-budget-sat", 0, MAX_BUDGET_SAT) * 1000), clockFile);
     }
 
     InstantSource clock() {

@@ -21,7 +21,7 @@ public record FeeReserve(OptionalLong leastSat, long perChannelSat, OptionalLong
      * @param slots the most that its channels have; the default for new channels counts if that is more
      */
     public static long defaultSat(int channels, int slots) {
-        Settings hub = Settings.at(ConfigFactory.defaultReference(), "hub", _ -> { });
+        Settings hub = Settings.at(ConfigFactory.defaultReference(), "hub");
         int newSlots = (int) hub.section("channel").integer("max-accepted-htlcs", 1, Integer.MAX_VALUE);
         return read(hub.section("chain")).sat(channels, Math.max(slots, newSlots));
     }

@@ -15,29 +15,29 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Includes files as HOCON does, and reports those that are missing, which HOCON skips without a word. */
+/** Includes files as HOCON does, and reports misread values in them, and missing ones, which HOCON skips. */
 final class Includes implements ConfigIncluder, ConfigIncluderFile {
-    private final Consumer<String> missing;
+    private final Consumer<String> faults;
     private final Optional<ConfigIncluder> standard;
 
-    Includes(Consumer<String> missing) {
-        this(missing, Optional.empty());
+    Includes(Consumer<String> faults) {
+        this(faults, Optional.empty());
     }
 
-    private Includes(Consumer<String> missing, Optional<ConfigIncluder> standard) {
-        this.missing = missing;
+    private Includes(Consumer<String> faults, Optional<ConfigIncluder> standard) {
+        this.faults = faults;
         this.standard = standard;
     }
 
     /** The parser calls this with its own includer, once more for each nested file. */
     @Override
     public ConfigIncluder withFallback(ConfigIncluder fallback) {
-        return standard.isPresent() ? this : new Includes(missing, Optional.of(fallback));
+        return standard.isPresent() ? this : new Includes(faults, Optional.of(fallback));
     }
 
     @Override
     public ConfigObject include(ConfigIncludeContext context, String name) {
-        requireWithinLimits(name, each -> Optional.ofNullable(context.relativeTo(each))
+        checkText(name, each -> Optional.ofNullable(context.relativeTo(each))
                 .map(found -> found.origin().filename()));
         return checked(name, context.parseOptions(),
                 options -> standard.orElseThrow().include(context.setParseOptions(options), name));
@@ -45,16 +45,16 @@ final class Includes implements ConfigIncluder, ConfigIncluderFile {
 
     @Override
     public ConfigObject includeFile(ConfigIncludeContext context, File file) {
-        requireWithinLimits(file.toString(), Optional::of);
+        checkText(file.toString(), Optional::of);
         return checked(file.toString(), context.parseOptions(),
                 options -> ConfigFactory.parseFileAnySyntax(file, options).root());
     }
 
     /** A name may lack its extension. @param locate gives the file that a name stands for */
-    private static void requireWithinLimits(String name, Function<String, Optional<String>> locate) {
+    private void checkText(String name, Function<String, Optional<String>> locate) {
         Stream.of("", ".conf", ".json", ".properties").flatMap(extension -> locate.apply(name + extension).stream())
                 .map(Path::of).filter(file -> Files.isRegularFile(file) && Files.isReadable(file))
-                .forEach(ConfigText::read);
+                .flatMap(file -> UnquotedValues.misread(file, ConfigText.read(file))).forEach(faults);
     }
 
     private ConfigObject checked(String name, ConfigParseOptions options,
@@ -64,7 +64,7 @@ final class Includes implements ConfigIncluder, ConfigIncluderFile {
             try {
                 parse.apply(options.setAllowMissing(false));
             } catch (ConfigException.IO absent) {
-                missing.accept("the included file \"" + name + "\" is missing or cannot be read, so its settings are"
+                faults.accept("the included file \"" + name + "\" is missing or cannot be read, so its settings are"
                         + " not in force: correct the path, or remove the include");
             }
         }

@@ -33,8 +33,6 @@ import lnhub.routing.forward.ForwardLimits;
  * @param recoveryWindow how many unused addresses in a row the wallet looks past
  * @param health   where probes are answered, if they are
  * @param keepForwards how long the history has each forward; empty: for ever
- * @param misread  a message for each setting that is not read as it was meant. "hub config check" and a first start
- *                 refuse these; a node that has run before starts with them, so that no upgrade keeps it down
  * @param warnings what the operator should change, although it refuses no start
  */
 public record NodeConfig(
@@ -57,7 +55,6 @@ public record NodeConfig(
         Optional<Duration> keepForwards,
         Channel channel,
         String logLevel,
-        List<String> misread,
         List<String> warnings) {
 
     private static final Map<String, Integer> BITCOIN_RPC_PORTS =
@@ -155,7 +152,7 @@ public record NodeConfig(
     /**
      * The file, with the defaults of everything below it.
      *
-     * @throws IllegalArgumentException when it is not there or not HOCON
+     * @throws IllegalArgumentException when it is not there, is not HOCON, or is not read as it was meant
      */
     public static Config read(Path file) {
         return ConfigFile.read(file);
@@ -173,19 +170,7 @@ public record NodeConfig(
      */
     public static NodeConfig of(Config config) {
         SettingNames.refuseUnknown(config);
-        List<String> misread = new ArrayList<>(
-                config.hasPath(ConfigFile.MISREAD) ? config.getStringList(ConfigFile.MISREAD) : List.of());
-        List<String> warnings = new ArrayList<>();
-        try {
-            return of(Settings.at(config, "hub", misread::add), misread, warnings);
-        } catch (Settings.InvalidSetting wrong) {
-            if (misread.isEmpty()) {
-                throw wrong;
-            }
-            // A setting is often missing because it was misread.
-            misread.add(wrong.getMessage());
-            throw new IllegalArgumentException(String.join("\n", misread), wrong);
-        }
+        return of(Settings.at(config, "hub"), new ArrayList<>());
     }
 
     private static Optional<Duration> keep(String text) {
@@ -199,7 +184,7 @@ public record NodeConfig(
         return Optional.of(keep);
     }
 
-    private static NodeConfig of(Settings hub, List<String> misread, List<String> warnings) {
+    private static NodeConfig of(Settings hub, List<String> warnings) {
         String network = hub.oneOf("network", BITCOIN_RPC_PORTS.keySet());
         InetSocketAddress listen = address(hub.section("listen"));
         Api api = api(hub);
@@ -228,7 +213,6 @@ public record NodeConfig(
                         NodeConfig::keep),
                 channel(hub.section("channel")),
                 hub.section("log").parsed("level", LogLevels.ALLOWED, LogLevels::checked),
-                List.copyOf(misread),
                 List.copyOf(warnings));
     }
 
@@ -239,7 +223,7 @@ public record NodeConfig(
         Path expanded = absolute(HomePaths.expanded(text));
         if (expanded.equals(literal)) {
             if (text.startsWith("~") || text.startsWith("$")) {
-                hub.misread("data-folder", "a path in which at most the home folder is abbreviated, as ~/");
+                throw hub.wrong("data-folder", "a path in which at most the home folder is abbreviated, as ~/");
             }
             return literal;
         }
@@ -262,8 +246,9 @@ public record NodeConfig(
             bound.put("cluster", cluster.listen().orElse(cluster.address()));
         }
         bound.forEach((section, address) -> bound.keySet().stream().takeWhile(other -> !other.equals(section))
-                .filter(other -> collide(bound.get(other), address)).findFirst().ifPresent(other ->
-                        hub.section(section).misread("port", "another port than hub." + other + ".port")));
+                .filter(other -> collide(bound.get(other), address)).findFirst().ifPresent(other -> {
+                    throw hub.section(section).wrong("port", "another port than hub." + other + ".port");
+                }));
     }
 
     private static boolean collide(InetSocketAddress one, InetSocketAddress other) {
@@ -327,7 +312,7 @@ public record NodeConfig(
         Settings listen = cluster.section("listen");
         if (listen.text("host").isEmpty()) {
             if (enabled && !listen.text("port").equals("0") && !listen.text("port").equals(cluster.text("port"))) {
-                listen.misread("port", "0 unless hub.cluster.listen.host is given");
+                throw listen.wrong("port", "0 unless hub.cluster.listen.host is given");
             }
             return new Members(enabled, address, Optional.empty(), tls);
         }
@@ -348,18 +333,15 @@ public record NodeConfig(
             throw journal.wrong("kind", "postgres on mainnet: h2 can forget what it has stored when the power fails,"
                     + " and then money is lost (hub.journal.h2-with-real-money = true accepts that)");
         }
-        String url = journal.text("url");
-        if (kind == JournalKind.H2 != url.isEmpty() || !url.isEmpty() && !url.startsWith("jdbc:postgresql:")
-                || url.matches("jdbc:postgresql://[^/?]*@.*")) {
-            throw journal.wrong("url", kind == JournalKind.H2 ? "empty for the journal of kind h2"
-                    : "like jdbc:postgresql://host:5432/database, with the login in hub.journal.user and"
-                            + " hub.journal.password");
+        if (kind == JournalKind.H2 && !journal.text("url").isEmpty()) {
+            throw journal.wrong("url", "empty for the journal of kind h2");
         }
+        String url = kind == JournalKind.H2 ? "" : JournalUrl.read(journal);
         OlderDatabase older = OlderDatabase.valueOf(
                 journal.oneOf("older-database", Set.of("refuse", "recover", "trust")).toUpperCase(Locale.ROOT));
         if (older != OlderDatabase.REFUSE) {
-            warnings.add("hub.journal.older-database = " + older.name().toLowerCase(Locale.ROOT) + " is only for the"
-                    + " first start of a restore. Remove it after that start: at a later one it can "
+            warnings.add("hub.journal.older-database = " + older.name().toLowerCase(Locale.ROOT) + " holds for one"
+                    + " start. Remove it afterwards: in another data folder it holds again, and can "
                     + (older == OlderDatabase.RECOVER ? "close all channels" : "accept a database that lacks commits"));
         }
         return new Journal(kind, url, journal.text("user"), journal.text("password"), older);

@@ -84,7 +84,9 @@ public record PeerConfig(TorProxy tor, List<PeerAddress> permanent, Optional<Dns
         }
         addresses.stream().map(address -> address.substring(0, address.lastIndexOf(':')))
                 .filter(host -> OnionNames.isOnion(host) && !OnionNames.isValid(host))
-                .forEach(host -> hub.misread(name, "without " + host + ", whose checksum does not fit"));
+                .findFirst().ifPresent(host -> {
+                    throw hub.wrong(name, "without " + host + ", whose checksum does not fit");
+                });
         return addresses;
     }
 

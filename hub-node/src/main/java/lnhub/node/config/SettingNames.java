@@ -50,7 +50,7 @@ final class SettingNames {
                 .reduce(ConfigFactory.empty(), Config::withFallback);
         List<String> known = known();
         return outside.entrySet().stream().sorted(Map.Entry.comparingByKey())
-                .filter(entry -> entry.getValue().origin().filename() != null)
+                .filter(entry -> entry.getValue().origin().resource() == null)
                 .filter(entry -> substituted.stream().noneMatch((entry.getKey() + ".")::startsWith))
                 .flatMap(entry -> meant(entry.getKey(), known).stream().map(meant -> entry.getKey() + " ("
                         + entry.getValue().origin().description() + ") is outside \"hub\" and has no effect: write "

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -19,20 +18,15 @@ final class Settings {
 
     private final Config config;
     private final String path;
-    private final Consumer<String> misread;
 
-    private Settings(Config config, String path, Consumer<String> misread) {
+    private Settings(Config config, String path) {
         this.config = config;
         this.path = path;
-        this.misread = misread;
     }
 
-    /**
-     * @param misread is told of each setting that can be read, but not as it was meant
-     * @throws InvalidSetting when it is missing or not an object
-     */
-    static Settings at(Config config, String path, Consumer<String> misread) {
-        return new Settings(read(path, "a section in braces", () -> config.getConfig(path)), path, misread);
+    /** @throws InvalidSetting when it is missing or not an object */
+    static Settings at(Config config, String path) {
+        return new Settings(read(path, "a section in braces", () -> config.getConfig(path)), path);
     }
 
     /** Every leaf below a path, by its path from there; none when there is nothing. */
@@ -42,7 +36,7 @@ final class Settings {
 
     Settings section(String name) {
         return new Settings(read(path + "." + name, "a section in braces", () -> config.getConfig(name)),
-                path + "." + name, misread);
+                path + "." + name);
     }
 
     long integer(String name, long min, long max) {
@@ -58,16 +52,9 @@ final class Settings {
                 || THOUSANDS.matcher(typed).matches()) {
             String asRate = exact.filter(it -> name.endsWith("millionths") && value == 0).map(rate -> "; " + typed
                     + " as a rate is " + rate.movePointRight(6).stripTrailingZeros().toPlainString()).orElse("");
-            misread.accept(message(name, "a whole number", typed) + ", which is read as " + value + asRate);
+            throw new InvalidSetting(message(name, "a whole number", typed) + ", which is read as " + value + asRate);
         }
         return value;
-    }
-
-    /** For a setting that no release has accepted otherwise: what would be misread is refused at every start. */
-    long exactInteger(String name, long min, long max) {
-        return new Settings(config, path, message -> {
-            throw new InvalidSetting(message);
-        }).integer(name, min, max);
     }
 
     private static Optional<BigDecimal> decimal(String text) {
@@ -109,11 +96,6 @@ final class Settings {
 
     InvalidSetting wrong(String name, String allowed) {
         return new InvalidSetting(message(name, allowed, config.getValue(name).unwrapped()));
-    }
-
-    /** As {@link #wrong}, for what a release has accepted: see {@link NodeConfig#misread}. */
-    void misread(String name, String allowed) {
-        misread.accept(wrong(name, allowed).getMessage());
     }
 
     /** A password is not repeated to whoever reads the error. */

@@ -111,7 +111,8 @@ public final class DatabaseEpoch implements AutoCloseable {
                 && Identity.owner(tables).isEmpty()) {
             throw new IllegalStateException("the database is empty, but this node has worked with one before; nothing"
                     + " was written to it. Check hub.journal, or restore your dump to its end before the next start."
-                    + " Only if there is none, set hub.journal.older-database to recover, and restore channel.backup");
+                    + " Only if there is none, set hub.journal.older-database to recover, and restore channel.backup"
+                    + OlderDatabaseOnce.ADVICE);
         }
     }
 
@@ -236,7 +237,7 @@ public final class DatabaseEpoch implements AutoCloseable {
                     + " database, or set hub.journal.older-database to recover (the peers are asked to close all"
                     + " channels) or to trust (nothing was signed since the backup). This is about "
                     + new Processes(tables).url() + ": of several servers the one promoted last is taken, so to go"
-                    + " back to another, shut this one off first");
+                    + " back to another, shut this one off first" + OlderDatabaseOnce.ADVICE);
             case RECOVER -> declareLost(tables, finding, known);
             case TRUST -> {
                 LOG.warn("{}: trusted as configured", finding);

@@ -43,7 +43,6 @@ class ConfigCheckTest {
         return NodeConfig.of(NodeConfig.read(file(CHAIN + lines, StandardCharsets.UTF_8)));
     }
 
-    /** These a release has accepted: a node that has run goes on with them. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '\'', textBlock = """
         hub.relay.fee-proportional-millionths = 0.0001 | 0.0001 as a rate is 100
@@ -63,15 +62,13 @@ class ConfigCheckTest {
         hub.listen { host = "0.0.0.0", port = 8080 }   | hub.rest.port must be another port than hub.listen.port
         hub.data-folder = "~alice/hub"                 | hub.data-folder must be a path in which
         hub.data-folder = "$DATA/hub"                  | hub.data-folder must be a path in which
-        """)
-    void aMisreadSettingIsNamed(String lines, String message) throws IOException {
-        assertThat(read(lines).misread()).singleElement().asString().contains(message);
-        assertThat(check(folder.resolve("node.conf"))).isEqualTo(1);
-        assertThat(said.toString()).contains(message).doesNotContain("hunter2");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '\'', textBlock = """
+        hub.alias = “Shop”                             | node.conf: 2) is in curly or single quotes
+        hub.alias = „Shop“                             | curly
+        hub.alias = “Shop"                             | curly
+        'hub.journal.password = ''hunter2'''           | single quotes
+        hub.rpc.names = ["a", «b»]                     | curly
+        hub.journal.url = “jdbc:postgresql://db/hub”   | curly
+        '# a comment\rhub.alias = Shop'                | bare CR
         hub {;color = #ff9900;alias = x;}              | color (
         hub {;color = #ff9900;}                        | has an unquoted #
         hub.relay.fee-base-msat = 1,000                | has a comma in its number
@@ -95,6 +92,7 @@ class ConfigCheckTest {
         "hub.listen.port = 9736 #another", "hub.alias = Node # the name", "hub.alias = \"Node #1\" #the name",
         "# alias = Node #1", "alias = \"x\";hub.alias = ${alias}", "relay.fee-base-msat = 5;hub.relay = ${relay}",
         "akka.cluster.log-info = off", "my-dispatcher.type = Dispatcher", "hub.log.level = \"WARN,peer=debug\"",
+        "hub.alias = \"“Shop”: ‘A’\"", "hub.alias = Bob’s “Shop” # or: “Store”", "hub.alias = Shop\r\r",
         "hub { listen.port = 0, rpc.port = 0 }", "hub.rest { host = \"127.0.0.2\", port = 10009 }"})
     void whatIsMeantAsItIsReadIsRight(String lines) throws IOException {
         assertThat(check(file(CHAIN + lines, StandardCharsets.UTF_8))).as(said.toString()).isZero();
@@ -113,6 +111,30 @@ class ConfigCheckTest {
             throws IOException {
         assertThat(check(file(mark + CHAIN.replace("\n", "\r\n") + line, Charset.forName(encoding)))).isEqualTo(status);
         assertThat(said.toString()).contains(message);
+    }
+
+    /** The check looks up no name and connects to nothing. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        //db.invalid/hub?password=hunter2                | 1 | with an sslmode, since db.invalid
+        //192.0.2.1:5432/hub                             | 1 | with an sslmode, since 192.0.2.1
+        //localhost:5432,db.invalid:5432/hub             | 1 | with an sslmode, since db.invalid
+        //127.0.0.1.invalid/hub                          | 1 | with an sslmode
+        //localhost/hub?host=db.invalid                  | 1 | with an sslmode
+        //db.invalid/hub?sslMode=verify-full             | 1 | with an sslmode
+        //db.invalid/hub?ssl=false&options=sslmode       | 1 | with an sslmode
+        //db.invalid/hub?sslmode=verify_full             | 1 | Invalid sslmode value
+        //db.invalid:5432?password=hunter2               | 1 | like jdbc:postgresql://
+        //db.invalid/hub?sslmode=verify-full             | 0 | is right
+        //db.invalid/hub?socketTimeout=9&sslmode=disable | 0 | is right
+        //db.invalid/hub?ssl=true                        | 0 | is right
+        //LOCALHOST:5432,127.0.0.2:5432,[::1]:5432/hub   | 0 | is right
+        hub                                              | 0 | is right
+        """)
+    void aDatabaseOnAnotherMachineNeedsAnSslmode(String url, int status, String message) throws IOException {
+        assertThat(check(file(CHAIN + "hub.journal { kind = postgres, url = \"jdbc:postgresql:" + url + "\" }",
+                StandardCharsets.UTF_8))).as(said.toString()).isEqualTo(status);
+        assertThat(said.toString()).contains(message).doesNotContain("hunter2");
     }
 
     @ParameterizedTest
@@ -160,9 +182,10 @@ class ConfigCheckTest {
     void includedFilesAreCheckedToo() throws IOException {
         Files.writeString(folder.resolve("empty.conf"), "");
         Files.writeString(folder.resolve("more.conf"), "hub.alias = Node #1\ninclude \"gone.conf\"\n");
-        assertThat(read("include \"empty.conf\";include \"more.conf\"").misread()).satisfiesExactly(
-                first -> assertThat(first).contains("gone.conf"),
-                second -> assertThat(second).contains("more.conf: 1", "unquoted #"));
+        assertThat(check(file(CHAIN + "include \"empty.conf\";include \"more.conf\"", StandardCharsets.UTF_8))).isOne();
+        assertThat(said.toString().lines()).satisfiesExactly(
+                first -> assertThat(first).contains("more.conf: 1", "unquoted #"),
+                second -> assertThat(second).contains("gone.conf"));
     }
 
     @ParameterizedTest
@@ -175,7 +198,7 @@ class ConfigCheckTest {
     @ParameterizedTest
     @CsvSource({"'', 2552", "'listen.port = 2553', 2553"})
     void aClusterListensOnItsPortUnlessAnotherIsNamed(String more, int port) throws IOException {
-        assertThat(read("hub.journal { kind = postgres, url = \"jdbc:postgresql://db/hub\" };hub.cluster {;"
+        assertThat(read("hub.journal { kind = postgres, url = \"jdbc:postgresql://localhost/hub\" };hub.cluster {;"
                 + "enabled = true;port = 2552;listen.host = \"127.0.0.2\";" + more + ";}").cluster().listen())
                 .contains(new InetSocketAddress("127.0.0.2", port));
     }

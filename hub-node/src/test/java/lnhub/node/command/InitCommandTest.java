@@ -52,7 +52,6 @@ class InitCommandTest {
 
     private static NodeConfig settings(Path folder) {
         NodeConfig config = NodeConfig.of(NodeConfig.read(folder.resolve("node.conf")));
-        assertThat(config.misread()).isEmpty();
         assertThat(config.dataFolder()).isEqualTo(folder);
         return config;
     }
@@ -104,7 +103,7 @@ class InitCommandTest {
         NodeConfig second = settings(data.resolve("hub2"));
         assertThat(first.cluster().address()).isNotEqualTo(second.cluster().address());
         assertThat(first.health()).isPresent().isNotEqualTo(second.health());
-        assertThat(first.api().isOnlyHere()).as("whether the page needs no macaroon").isFalse();
+        assertThat(first.api().isOnlyHere()).as("whether plaintext-here counts").isFalse();
         for (String same : List.of("seed.txt", "authority.crt")) {
             assertThat(data.resolve("hub1/" + same)).hasSameBinaryContentAs(data.resolve("hub2/" + same));
         }

@@ -46,7 +46,7 @@ class ClusterTlsTest {
     @Test
     void withFilesThatFitAProcessMayListenForOtherMachines() {
         NodeConfig.Members cluster = with(own, "hub.cluster { enabled = true, host = \"192.0.2.1\" }\n"
-                + "hub.journal { kind = postgres, url = \"jdbc:postgresql://db/hub\" }").cluster();
+                + "hub.journal { kind = postgres, url = \"jdbc:postgresql://localhost/hub\" }").cluster();
         assertThat(cluster.tls()).contains(own);
         assertThat(cluster.address().getAddress().getHostAddress()).isEqualTo("192.0.2.1");
         assertThat(ClusterTransport.akka(cluster).getString("akka.remote.artery.canonical.hostname"))
@@ -56,7 +56,7 @@ class ClusterTlsTest {
     @Test
     void aProcessMayListenBehindAProxy() {
         String proxy = "hub { cluster { enabled = true, host = \"192.0.2.1\", port = 25520, listen { host = 0.0.0.0, "
-                + "port = 7000 } }, journal { kind = postgres, url = \"jdbc:postgresql://db/hub\" } }";
+                + "port = 7000 } }, journal { kind = postgres, url = \"jdbc:postgresql://localhost/hub\" } }";
         Config akka = ClusterTransport.akka(with(own, proxy).cluster()).getConfig("akka.remote.artery");
         assertThat(akka.getString("canonical.hostname")).isEqualTo("192.0.2.1");
         assertThat(akka.getInt("canonical.port")).isEqualTo(25520);

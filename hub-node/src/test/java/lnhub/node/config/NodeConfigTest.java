@@ -54,7 +54,7 @@ class NodeConfigTest {
 
     @Test
     void passwordsAreNotInTheText() {
-        NodeConfig config = of(CHAIN + "hub.journal { kind = postgres, url = \"jdbc:postgresql://db/hub\","
+        NodeConfig config = of(CHAIN + "hub.journal { kind = postgres, url = \"jdbc:postgresql://localhost/hub\","
                 + " user = hub, password = sesame }");
         assertThat(config.toString()).doesNotContain("hunter2").doesNotContain("sesame");
         assertThat(config.journal().password()).isEqualTo("sesame");

@@ -1,6 +1,7 @@
 package lnhub.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
@@ -86,11 +87,10 @@ class PeerConfigTest {
                 .hasMessageContaining(message);
     }
 
-    /** Earlier releases took it, so a node that has run with it still starts. */
     @Test
-    void aMistypedOnionAddressOfOursIsReported() {
-        assertThat(of("announce-addresses = ['ONION:9735', 'ONION.:9735']").misread()).isEmpty();
-        assertThat(of("announce-addresses = ['TYPO:9735']").misread()).singleElement().asString()
-                .contains("hub.announce-addresses", "checksum does not fit");
+    void aMistypedOnionAddressOfOursIsRefused() {
+        assertThat(of("announce-addresses = ['ONION:9735', 'ONION.:9735']").announceAddresses()).hasSize(2);
+        assertThatIllegalArgumentException().isThrownBy(() -> of("announce-addresses = ['TYPO:9735']"))
+                .withMessageContainingAll("hub.announce-addresses", "checksum does not fit");
     }
 }

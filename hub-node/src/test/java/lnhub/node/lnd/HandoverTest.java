@@ -166,7 +166,8 @@ class HandoverTest {
     void anUndoDuringAStartEndsThatStart() throws Exception {
         run(lnddir, data, _ -> { });
         try (HikariDataSource tables = tables()) {
-            ImportedIdentity starting = ImportedIdentity.check(tables, keys(seed), config(data));
+            ImportedIdentity starting = ImportedIdentity.check(tables, keys(seed), data,
+                    NodeConfig.OlderDatabase.REFUSE);
             undo(lnddir, data);
 
             assertThatIllegalStateException().isThrownBy(starting::markStarted);
@@ -290,7 +291,8 @@ class HandoverTest {
     /** The steps of a start that concern an import. */
     private void start(NodeKeys keys, NodeConfig config) throws SQLException {
         try (HikariDataSource tables = tables()) {
-            ImportedIdentity identity = ImportedIdentity.check(tables, keys, config);
+            ImportedIdentity identity = ImportedIdentity.check(tables, keys, config.dataFolder(),
+                    config.journal().olderDatabase());
             Identity.claim(tables, keys.nodeKey().publicKey(), Networks.REGTEST.chainHash());
             identity.markStarted();
         }

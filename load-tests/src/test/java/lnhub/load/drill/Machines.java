@@ -56,7 +56,7 @@ final class Machines {
         Path cookie = Files.copy(chain.cookieFile(), folder.resolve("cookie of the hubs"));
         run(home.resolve("bin/hub").toString(), "init", "--cluster", String.join(",", HOSTS), "--data-folder",
                 folder.resolve("cluster").toString(), "--passphrase-file", passphrase.toString(), "--cookie-file",
-                cookie.toString(), "--jdbc", "jdbc:postgresql://" + BALANCER + ":5432/hub");
+                cookie.toString(), "--jdbc", "jdbc:postgresql://" + BALANCER + ":5432/hub?sslmode=disable");
         for (int i = 0; i < HOSTS.size(); i++) {
             // The wallet is empty, and on regtest it counts as having the reserve.
             Files.writeString(dataFolder(i).resolve("node.conf"), "hub.chain { rpc-url = \"http://" + BALANCER
