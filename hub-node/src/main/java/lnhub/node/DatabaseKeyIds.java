@@ -49,6 +49,14 @@ final class DatabaseKeyIds implements KeyIds {
     }
 
     @Override
+    public void raise(long id, int generation) throws IOException {
+        ask(() -> {
+            keys.raise(id, generation);
+            return id;
+        });
+    }
+
+    @Override
     public boolean areShared() {
         return shared;
     }

@@ -324,8 +324,7 @@ public final class HubNode implements RunningNode {
         dataFolder = config.dataFolder();
         return own(ServerAccess.open(dataFolder, config.network(),
                 ServerNames.of(config.api().names(), config.api().isOpen()), seed::secret,
-                new DatabaseKeyIds(tables, config.cluster().enabled()))).plaintextHere(config.api().plaintextHere())
-                .pageHere(config.api().isOnlyHere());
+                new DatabaseKeyIds(tables, config.cluster().enabled()))).plaintextHere(config.api().plaintextHere());
     }
 
     private void prepareTables(HikariDataSource tables, Networks network) throws SQLException {

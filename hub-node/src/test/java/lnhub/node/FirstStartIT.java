@@ -17,12 +17,15 @@ import lnhub.node.command.Hub;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.processes.LocalPostgres;
 import lnhub.ops.access.ClientAccess;
+import lnhub.ops.command.NodeClient;
+import lnhub.ops.hubrpc.RotateMacaroonsRequest;
+import lnhub.ops.lnrpc.GetInfoRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts that would make a node, or change one, by mistake. */
+/** What a start refuses, and what it keeps of earlier ones. */
 @Tag("ci")
 @Timeout(600)
 class FirstStartIT {
@@ -74,6 +77,26 @@ class FirstStartIT {
             Files.write(database, backup);
             assertThatThrownBy(() -> network.start(config)).hasStackTraceContaining("restored from an older backup")
                     .hasStackTraceContaining("older-database-used");
+        }
+    }
+
+    @Test
+    void aRotationOfTheMacaroonsOutlastsARestart() throws Exception {
+        try (TestNetwork network = new TestNetwork(folder)) {
+            HubNode before = network.start("hub");
+            ClientAccess leaked = ClientAccess.of(before.dataFolder());
+            try (NodeClient client = new NodeClient(before.grpcAddress(), leaked)) {
+                client.hub().rotateMacaroons(RotateMacaroonsRequest.getDefaultInstance());
+            }
+            network.stop(before);
+
+            HubNode after = network.start("hub");
+            try (NodeClient old = new NodeClient(after.grpcAddress(), leaked);
+                    NodeClient current = NodeClient.of(after.grpcAddress(), after.dataFolder())) {
+                GetInfoRequest info = GetInfoRequest.getDefaultInstance();
+                assertThatThrownBy(() -> old.lightning().getInfo(info)).hasMessageContaining("signature mismatch");
+                assertThat(current.lightning().getInfo(info).getIdentityPubkey()).isEqualTo(after.nodeId().toHex());
+            }
         }
     }
 

@@ -9,9 +9,24 @@ import lnhub.ops.api.Upgrades;
 
 /** An upgrade that is half done: the process that answers has the next release, and the others do not. */
 public final class FakeUpgrades implements Upgrades {
+    private final int committed;
+
+    public FakeUpgrades() {
+        this(1);
+    }
+
+    public FakeUpgrades(int committed) {
+        this.committed = committed;
+    }
+
     @Override
     public int committed() {
-        return 1;
+        return committed;
+    }
+
+    @Override
+    public boolean allowsMacaroonRotation() {
+        return committed > 1;
     }
 
     @Override

@@ -124,6 +124,12 @@ public final class TestAccess {
         }
 
         @Override
+        public synchronized void raise(long id, int generation) {
+            deletions.merge(id, generation, Math::max);
+            used.put(id, true);
+        }
+
+        @Override
         public boolean areShared() {
             return false;
         }

@@ -2,6 +2,7 @@ package lnhub.node.command;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,8 @@ import lnhub.node.sandbox.demo.DemoCluster;
 import lnhub.node.sandbox.demo.DemoOptions;
 import lnhub.node.sandbox.processes.Folders;
 import lnhub.node.sandbox.processes.LocalCluster;
+import lnhub.ops.command.NodeClient;
+import lnhub.ops.command.PageLink;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -129,7 +132,10 @@ final class ClusterCommand implements Callable<Integer> {
 
     private void tell(LocalCluster cluster, DemoChain chain, PrintWriter out) {
         NodeFile first = cluster.running().getFirst();
-        String page = "http://" + NodeFile.text(cluster.page()) + "/";
+        URI page;
+        try (NodeClient client = first.client()) {
+            page = PageLink.onLoopback(client, NodeFile.text(cluster.page()));
+        }
         if (json) {
             out.println("{\"nodeId\":\"" + first.nodeId() + "\",\"address\":\"" + NodeFile.text(cluster.address())
                     + "\",\"page\":\"" + page + "\",\"chain\":\"" + chain.rpcUrl() + "\",\"processes\":["

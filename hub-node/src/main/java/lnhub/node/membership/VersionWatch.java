@@ -8,6 +8,7 @@ import javax.sql.DataSource;
 import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.NodeMember;
 import lnhub.ops.api.Upgrades;
+import lnhub.persistence.kryo.Capability;
 import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.persistence.tables.ClusterVersions;
 import lnhub.persistence.tables.Processes;
@@ -58,6 +59,11 @@ public final class VersionWatch implements Upgrades {
     @Override
     public int committed() {
         return last.committed();
+    }
+
+    @Override
+    public boolean allowsMacaroonRotation() {
+        return version.allows(Capability.MACAROON_ROTATION);
     }
 
     /** Of two rows with one address the earlier is a dead process's. One that is alone is listed without address. */

@@ -22,14 +22,11 @@ public final class AccessCheck implements ServerInterceptor {
     /** Who has asked the gateway; no other client of the same process is listened to. */
     public static final Metadata.Key<String> BEHIND_GATEWAY =
             Metadata.Key.of("hub-behind-gateway", Metadata.ASCII_STRING_MARSHALLER);
-    /** The gateway says so of somebody on this machine who looks at the hub's page, and may without a macaroon. */
-    public static final Metadata.Key<String> PAGE_HERE =
-            Metadata.Key.of("hub-page-here", Metadata.ASCII_STRING_MARSHALLER);
-    /** All that it can do is look. */
-    private static final String PAGE = "hubrpc.Page";
 
     /** Who has made the call that is being answered. */
     public static final Context.Key<InetAddress> CLIENT = Context.key("client");
+    /** What has allowed that call. */
+    public static final Context.Key<Grant> GRANT = Context.key("grant");
 
     private final Bakery bakery;
 
@@ -41,13 +38,14 @@ public final class AccessCheck implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
             ServerCallHandler<Q, A> next) {
         InetAddress client = client(call, headers);
+        Grant grant;
         try {
-            check(call, headers, client);
+            grant = check(call, headers, client);
         } catch (StatusRuntimeException refused) {
             call.close(refused.getStatus(), new Metadata());
             return new ServerCall.Listener<>() { };
         }
-        return Contexts.interceptCall(Context.current().withValue(CLIENT, client), call, headers, next);
+        return Contexts.interceptCall(Context.current().withValues(CLIENT, client, GRANT, grant), call, headers, next);
     }
 
     /** Whether this call is let through, and would not be for everybody. */
@@ -60,19 +58,19 @@ public final class AccessCheck implements ServerInterceptor {
         }
     }
 
-    private void check(ServerCall<?, ?> call, Metadata headers, InetAddress client) {
+    private Grant check(ServerCall<?, ?> call, Metadata headers, InetAddress client) {
         String method = call.getMethodDescriptor().getFullMethodName();
         Set<Permission> needed = CallPermissions.of(method).orElseThrow(() ->
                 Bakery.unauthenticated(method + ": unknown permissions required for method"));
-        if (needed.isEmpty() || isPlaintext(call) || isPageHere(call, headers)) {
-            return;
+        if (needed.isEmpty() || isPlaintext(call)) {
+            return Grant.UNCONDITIONAL;
         }
         List<String> given = new ArrayList<>();
         Iterable<String> all = headers.getAll(MACAROON);
         if (all != null) {
             all.forEach(given::add);
         }
-        bakery.check(onlyOne(given), needed, "/" + method, client);
+        return bakery.check(onlyOne(given), needed, "/" + method, client);
     }
 
     /** @throws StatusRuntimeException unless that is one macaroon of ours, whatever it allows */
@@ -84,15 +82,6 @@ public final class AccessCheck implements ServerInterceptor {
     private static boolean isPlaintext(ServerCall<?, ?> call) {
         return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress
                 && call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION) == null;
-    }
-
-    private static boolean isPageHere(ServerCall<?, ?> call, Metadata headers) {
-        return isBehindGateway(call) && headers.containsKey(PAGE_HERE)
-                && PAGE.equals(call.getMethodDescriptor().getServiceName());
-    }
-
-    private static boolean isBehindGateway(ServerCall<?, ?> call) {
-        return !(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress);
     }
 
     private static byte[] onlyOne(List<String> given) {

@@ -18,7 +18,6 @@ import java.util.TreeSet;
 import lnhub.ops.lnrpc.MacaroonId;
 import lnhub.ops.lnrpc.Op;
 import lnhub.protocol.units.Bytes;
-import lnhub.protocol.units.Bytes32;
 
 /**
  * Makes macaroons and checks them. As in lnd's, the identifier says which root key has signed it and what it allows, so
@@ -66,7 +65,7 @@ public final class Bakery {
      * @param fullMethod with a slash before it
      * @throws StatusRuntimeException UNAUTHENTICATED or PERMISSION_DENIED
      */
-    public void check(byte[] encoded, Collection<Permission> needed, String fullMethod, InetAddress client) {
+    public Grant check(byte[] encoded, Collection<Permission> needed, String fullMethod, InetAddress client) {
         Macaroon macaroon;
         MacaroonId id;
         try {
@@ -78,7 +77,10 @@ public final class Bakery {
         if (macaroon.caveats().size() > MAX_CAVEATS) {
             throw unauthenticated("a macaroon may have " + MAX_CAVEATS + " caveats, got " + macaroon.caveats().size());
         }
-        if (!macaroon.isSignedWith(key(id))) {
+        String storageId = id.getStorageId().toStringUtf8();
+        long keyId = keyId(storageId).orElseThrow(() -> unknownKey(storageId));
+        Optional<Integer> generation = keys.generation(keyId);
+        if (!macaroon.isSignedWith(keys.key(keyId, generation.orElseThrow(() -> unknownKey(storageId))))) {
             throw unauthenticated("verification failed: signature mismatch after caveat verification");
         }
         macaroon.caveats().stream().flatMap(caveat -> Caveats.broken(caveat, clock.instant(), client).stream())
@@ -89,6 +91,7 @@ public final class Bakery {
         if (!allowed.containsAll(needed) && !allowed.contains(Permission.call(fullMethod))) {
             throw Status.PERMISSION_DENIED.withDescription("permission denied").asRuntimeException();
         }
+        return () -> !keys.generation(keyId).equals(generation);
     }
 
     /**
@@ -108,10 +111,8 @@ public final class Bakery {
         }
     }
 
-    private Bytes32 key(MacaroonId id) {
-        String text = id.getStorageId().toStringUtf8();
-        return keyId(text).flatMap(keys::key).orElseThrow(() ->
-                unauthenticated("cannot get macaroon: root key with id " + text + " doesn't exist"));
+    private static StatusRuntimeException unknownKey(String storageId) {
+        return unauthenticated("cannot get macaroon: root key with id " + storageId + " doesn't exist");
     }
 
     private static Optional<Long> keyId(String text) {

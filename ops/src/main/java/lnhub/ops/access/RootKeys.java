@@ -2,9 +2,11 @@ package lnhub.ops.access;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -14,11 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keys that macaroons are signed with. Each follows from the node's seed, its id and how often that was deleted:
- * every process of a node has the same ones, and what was signed before a deletion never holds again.
+ * The keys that macaroons are signed with. Each follows from the node's seed, its id and a generation, which rises
+ * with each deletion or rotation: all processes have the same keys, and what was signed before never holds again.
  */
 public final class RootKeys implements AutoCloseable {
-    /** Of the macaroons in the data folder; it can never be deleted. */
+    /** Of the macaroons in the data folder. It is always in use, and is rotated instead of deleted. */
     static final long DEFAULT_ID = 0;
     private static final Logger LOG = LoggerFactory.getLogger(RootKeys.class);
     private static final long LOOK_SECONDS = 2;
@@ -26,6 +28,7 @@ public final class RootKeys implements AutoCloseable {
     private final byte[] secret;
     private final KeyIds ids;
     private final ScheduledExecutorService looking;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Map<Long, Integer> inUse;
 
     RootKeys(Bytes32 secret, KeyIds ids) throws IOException {
@@ -47,15 +50,41 @@ public final class RootKeys implements AutoCloseable {
         }
     }
 
-    private synchronized void refresh() throws IOException {
-        inUse = ids.inUse();
+    private void refresh() throws IOException {
+        synchronized (this) {
+            inUse = ids.inUse();
+        }
+        listeners.forEach(Runnable::run);
+    }
+
+    /** Runs it whenever the generations have been read: every two seconds, and after a change in this process. */
+    public void afterEachRead(Runnable listener) {
+        listeners.add(listener);
     }
 
     /** @return nothing when it is not in use */
-    Optional<Bytes32> key(long id) {
-        Integer deletions = id == DEFAULT_ID ? Integer.valueOf(0) : inUse.get(id);
-        return Optional.ofNullable(deletions).map(times -> Hashes.hmacSha256(secret,
-                (Long.toUnsignedString(id) + " " + times).getBytes(StandardCharsets.US_ASCII)));
+    Optional<Integer> generation(long id) {
+        return id == DEFAULT_ID ? Optional.of(defaultGeneration()) : Optional.ofNullable(inUse.get(id));
+    }
+
+    int defaultGeneration() {
+        return inUse.getOrDefault(DEFAULT_ID, 0);
+    }
+
+    Bytes32 key(long id, int generation) {
+        return Hashes.hmacSha256(secret,
+                (Long.toUnsignedString(id) + " " + generation).getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** Gives root key 0 a new generation, which is at least {@code least}. */
+    void rotate(int least) throws IOException {
+        refresh();
+        rotateTo(Math.max(least, defaultGeneration() + 1));
+    }
+
+    void rotateTo(int generation) throws IOException {
+        ids.raise(DEFAULT_ID, generation);
+        refresh();
     }
 
     /** The key of an id, taken into use if it is not. */
@@ -64,7 +93,8 @@ public final class RootKeys implements AutoCloseable {
             ids.use(id);
             refresh();
         }
-        return key(id).orElseThrow(() -> new IOException("root key " + Long.toUnsignedString(id) + " was deleted"));
+        return key(id, generation(id).orElseThrow(() ->
+                new IOException("root key " + Long.toUnsignedString(id) + " was deleted")));
     }
 
     /** @return false when it was not in use */

@@ -1,7 +1,6 @@
 package lnhub.ops.access;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -12,9 +11,8 @@ import lnhub.protocol.units.Bytes32;
  * What guards a node's API: the certificate that it shows, and the macaroons that it asks for.
  *
  * @param plaintextHere whether programs of this machine may come over gRPC without either
- * @param pageHere      whether browsers of this machine may have the hub's page without either
  */
-public record ServerAccess(ServerIdentity identity, Bakery bakery, boolean plaintextHere, boolean pageHere)
+public record ServerAccess(ServerIdentity identity, Bakery bakery, MacaroonFiles macaroons, boolean plaintextHere)
         implements AutoCloseable {
     /**
      * Reads what lies in the data folder, and makes what is missing there.
@@ -27,26 +25,14 @@ public record ServerAccess(ServerIdentity identity, Bakery bakery, boolean plain
             Function<String, Bytes32> secrets, KeyIds ids) throws IOException {
         InstantSource clock = InstantSource.system();
         ServerIdentity identity = ServerIdentity.open(folder, secrets.apply("tls"), names, !ids.areShared(), clock);
-        ServerAccess access = new ServerAccess(identity,
-                new Bakery(new RootKeys(secrets.apply("macaroons"), ids), clock), false, false);
-        Path macaroons = Files.createDirectories(DataFiles.networks(folder).resolve(network));
-        for (Role role : Role.values()) {
-            Path file = macaroons.resolve(role.fileName());
-            if (!DataFiles.isThere(file)) {
-                DataFiles.write(file, access.bakery.bake(RootKeys.DEFAULT_ID, role.permissions()).encode(), true);
-            }
-        }
-        return access;
+        Bakery bakery = new Bakery(new RootKeys(secrets.apply("macaroons"), ids), clock);
+        return new ServerAccess(identity, bakery,
+                MacaroonFiles.open(DataFiles.networks(folder).resolve(network), bakery, clock), false);
     }
 
     /** The same, open to programs of this machine or not. */
     public ServerAccess plaintextHere(boolean allowed) {
-        return new ServerAccess(identity, bakery, allowed, pageHere);
-    }
-
-    /** The same, showing the page to this machine or not. */
-    public ServerAccess pageHere(boolean allowed) {
-        return new ServerAccess(identity, bakery, plaintextHere, allowed);
+        return new ServerAccess(identity, bakery, macaroons, allowed);
     }
 
     @Override

@@ -82,8 +82,10 @@ public final class ApiServer implements AutoCloseable {
         UnreadAnswers unread = new UnreadAnswers();
         HubMetrics metrics = new HubMetrics(node, process.databaseChecks());
         ends.push(metrics::close);
+        RevokedCalls revoked = new RevokedCalls(access.bakery().keys());
         List<ServerServiceDefinition> services = services(node, access, metrics, process)
-                .map(service -> ServerInterceptors.intercept(service, unread, check)).toList();
+                .map(service -> ServerInterceptors.intercept(service, unread, new UnsignedNumbers(), revoked, check))
+                .toList();
         SslContext tls = GrpcSslContexts.configure(SslContextBuilder.forServer(access.identity())).build();
         Server server = NettyServerBuilder.forAddress(rpc)
                 .protocolNegotiator(new OptionalTls(tls, access.plaintextHere(), strangers))
@@ -105,12 +107,14 @@ public final class ApiServer implements AutoCloseable {
     private static Stream<BindableService> services(NodeApi node, ServerAccess access, HubMetrics metrics,
             ProcessControl process) {
         OpenStreams streams = new OpenStreams();
+        MacaroonCalls macaroons = new MacaroonCalls(access, process.upgrades());
         return Stream.of(UnreadRequest.inAllOf(new StateService(node)),
-                new LightningService(node, new MacaroonCalls(access.bakery()), streams, process.log()),
+                new LightningService(node, macaroons, streams, process.log()),
                 new RouterService(node, streams), new ChainNotifierService(node, streams),
                 // Some tools follow every open invoice by a stream, and begin them anew whenever they are looked at.
                 new InvoicesService(node, new OpenStreams()), new VersionService(node), new WalletKitService(node),
-                new PeersService(node), new SignerService(node), new HubService(node, metrics, process.upgrades()),
+                new PeersService(node), new SignerService(node),
+                new HubService(node, metrics, process.upgrades(), macaroons),
                 new FeeService(node), new OfferService(node), new SpliceService(node), new BooksService(node),
                 new ChainKitService(node), new WatchtowerClientService(node), new PageService(node, process));
     }

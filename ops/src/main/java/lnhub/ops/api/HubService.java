@@ -17,6 +17,8 @@ import lnhub.ops.hubrpc.MetricsRequest;
 import lnhub.ops.hubrpc.MetricsResponse;
 import lnhub.ops.hubrpc.PendingClaimsRequest;
 import lnhub.ops.hubrpc.PendingClaimsResponse;
+import lnhub.ops.hubrpc.RotateMacaroonsRequest;
+import lnhub.ops.hubrpc.RotateMacaroonsResponse;
 import lnhub.ops.hubrpc.SendCoinsRequest;
 import lnhub.ops.hubrpc.SendManyRequest;
 import lnhub.ops.hubrpc.StatsRequest;
@@ -32,11 +34,13 @@ final class HubService extends HubGrpc.HubImplBase {
     private final NodeApi node;
     private final HubMetrics metrics;
     private final Upgrades upgrades;
+    private final MacaroonCalls macaroons;
 
-    HubService(NodeApi node, HubMetrics metrics, Upgrades upgrades) {
+    HubService(NodeApi node, HubMetrics metrics, Upgrades upgrades, MacaroonCalls macaroons) {
         this.node = node;
         this.metrics = metrics;
         this.upgrades = upgrades;
+        this.macaroons = macaroons;
     }
 
     @Override
@@ -53,6 +57,11 @@ final class HubService extends HubGrpc.HubImplBase {
     public void commitVersion(CommitVersionRequest request, StreamObserver<CommitVersionResponse> caller) {
         Answers.one(caller, upgrades::commit, commit -> CommitVersionResponse.newBuilder()
                 .setClusterVersion(commit.clusterVersion()).setPreviousVersion(commit.previousVersion()).build());
+    }
+
+    @Override
+    public void rotateMacaroons(RotateMacaroonsRequest request, StreamObserver<RotateMacaroonsResponse> caller) {
+        Answers.one(caller, macaroons::rotate, Function.identity());
     }
 
     @Override

@@ -10,10 +10,17 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.StreamSupport;
+import lnhub.actors.api.NodeApi.Refused;
 import lnhub.ops.access.AccessCheck;
 import lnhub.ops.access.Bakery;
 import lnhub.ops.access.CallPermissions;
+import lnhub.ops.access.Grant;
+import lnhub.ops.access.Macaroon;
+import lnhub.ops.access.MacaroonFiles;
 import lnhub.ops.access.Permission;
+import lnhub.ops.access.ServerAccess;
+import lnhub.ops.hubrpc.RotateMacaroonsResponse;
 import lnhub.ops.lnrpc.BakeMacaroonRequest;
 import lnhub.ops.lnrpc.BakeMacaroonResponse;
 import lnhub.ops.lnrpc.CheckMacPermRequest;
@@ -27,9 +34,13 @@ import lnhub.ops.lnrpc.MacaroonPermissionList;
 /** Calls about macaroons. The node knows nothing of them. */
 final class MacaroonCalls {
     private final Bakery bakery;
+    private final MacaroonFiles files;
+    private final Upgrades upgrades;
 
-    MacaroonCalls(Bakery bakery) {
-        this.bakery = bakery;
+    MacaroonCalls(ServerAccess access, Upgrades upgrades) {
+        this.bakery = access.bakery();
+        this.files = access.macaroons();
+        this.upgrades = upgrades;
     }
 
     /** The database is asked: that takes a thread which may wait. */
@@ -54,8 +65,33 @@ final class MacaroonCalls {
         if (!request.getAllowExternalPermissions()) {
             permissions.forEach(MacaroonCalls::requireKnown);
         }
-        return waiting(() -> BakeMacaroonResponse.newBuilder().setMacaroon(HexFormat.of().formatHex(
-                bakery.bake(request.getRootKeyId(), permissions).encode())).build());
+        Grant caller = AccessCheck.GRANT.get();
+        return waiting(() -> {
+            Macaroon baked = bakery.bake(request.getRootKeyId(), permissions);
+            // After the baking: a rotation since the caller was checked would give it a macaroon of the new key.
+            if (caller.isRevoked()) {
+                throw RevokedCalls.REVOKED.asRuntimeException();
+            }
+            return BakeMacaroonResponse.newBuilder().setMacaroon(HexFormat.of().formatHex(baked.encode())).build();
+        });
+    }
+
+    CompletionStage<RotateMacaroonsResponse> rotate() {
+        if (!upgrades.allowsMacaroonRotation()) {
+            throw new Refused(Refused.Code.FAILED_PRECONDITION, "nothing was revoked, since a process of the previous"
+                    + " release would still take the old macaroons: upgrade all, and run \"hub cluster"
+                    + " commit-version\" first");
+        }
+        return waiting(() -> {
+            if (!files.rotate()) {
+                throw new Refused(Refused.Code.DEADLINE_EXCEEDED, "the old macaroons are revoked, but this process"
+                        + " cannot write the new files: its log says why, and it keeps trying");
+            }
+            var response = RotateMacaroonsResponse.newBuilder();
+            StreamSupport.stream(bakery.keys().list().spliterator(), false).filter(id -> id != 0)
+                    .forEach(response::addOtherRootKeyIds);
+            return response.build();
+        });
     }
 
     private static String supported() {

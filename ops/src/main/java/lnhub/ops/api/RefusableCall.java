@@ -26,10 +26,6 @@ final class RefusableCall<Q, A> extends ServerCall<Q, A> {
         refused = true;
     }
 
-    boolean isRefused() {
-        return refused;
-    }
-
     @Override
     public synchronized void sendHeaders(Metadata headers) {
         if (!refused) {

@@ -2,7 +2,6 @@ package lnhub.ops.api;
 
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
-import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
@@ -41,65 +40,23 @@ final class UnreadableRequests {
         return ServerMethodDefinition.create(usual.toBuilder(UNPARSED, usual.getResponseMarshaller()).build(),
                 (call, headers) -> {
                     RefusableCall<Q, A> refusable = new RefusableCall<>(call, usual);
-                    return new Parser<>(method.getServerCallHandler().startCall(refusable, headers), refusable);
+                    return new RefusingListener<>(method.getServerCallHandler().startCall(refusable, headers),
+                            refusable, bytes -> parse(usual, bytes));
                 });
     }
 
-    /** To its service a refused call looks like one that the client has cancelled. */
-    private static final class Parser<Q> extends ServerCall.Listener<InputStream> {
-        private final ServerCall.Listener<Q> service;
-        private final RefusableCall<Q, ?> call;
-
-        Parser(ServerCall.Listener<Q> service, RefusableCall<Q, ?> call) {
-            this.service = service;
-            this.call = call;
+    private static <Q> Q parse(MethodDescriptor<Q, ?> method, InputStream bytes) {
+        try {
+            return method.parseRequest(bytes);
+        } catch (RuntimeException unreadable) {
+            Status status = Status.fromThrowable(unreadable);
+            throw (status.getCode() == Status.Code.RESOURCE_EXHAUSTED ? status : refusal(unreadable))
+                    .asRuntimeException();
         }
+    }
 
-        @Override
-        public void onMessage(InputStream bytes) {
-            if (call.isRefused()) {
-                return;
-            }
-            Q request;
-            try {
-                request = call.getMethodDescriptor().parseRequest(bytes);
-            } catch (RuntimeException unreadable) {
-                Status status = Status.fromThrowable(unreadable);
-                call.refuse(status.getCode() == Status.Code.RESOURCE_EXHAUSTED ? status : refusal(unreadable));
-                return;
-            }
-            service.onMessage(request);
-        }
-
-        private static Status refusal(Throwable why) {
-            return why.getCause() != null ? refusal(why.getCause())
-                    : Status.INVALID_ARGUMENT.withDescription("the request cannot be read: " + why.getMessage());
-        }
-
-        @Override
-        public void onHalfClose() {
-            if (!call.isRefused()) {
-                service.onHalfClose();
-            }
-        }
-
-        @Override
-        public void onComplete() {
-            if (call.isRefused()) {
-                service.onCancel();
-            } else {
-                service.onComplete();
-            }
-        }
-
-        @Override
-        public void onCancel() {
-            service.onCancel();
-        }
-
-        @Override
-        public void onReady() {
-            service.onReady();
-        }
+    private static Status refusal(Throwable why) {
+        return why.getCause() != null ? refusal(why.getCause())
+                : Status.INVALID_ARGUMENT.withDescription("the request cannot be read: " + why.getMessage());
     }
 }

@@ -16,6 +16,9 @@ public interface Upgrades {
     /** The cluster version that is committed. Never blocks. */
     int committed();
 
+    /** Whether every process that can run follows a rotation of root key 0. Never blocks. */
+    boolean allowsMacaroonRotation();
+
     /** Of the process with that address among the node's members, if it is known by now. Never blocks. */
     Optional<Running> running(NodeMember member);
 

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import lnhub.ops.access.Bakery;
 import lnhub.ops.access.Macaroon;
+import lnhub.ops.hubrpc.RotateMacaroonsRequest;
+import lnhub.ops.hubrpc.RotateMacaroonsResponse;
 import lnhub.ops.lnrpc.BakeMacaroonRequest;
 import lnhub.ops.lnrpc.DeleteMacaroonIDRequest;
 import lnhub.ops.lnrpc.ListMacaroonIDsRequest;
@@ -33,7 +35,8 @@ final class MacaroonVerbs {
         @Parameters(arity = "1..*", paramLabel = "ENTITY:ACTION",
                 description = "such as info:read, or uri:/lnrpc.Lightning/GetInfo for one call")
         private List<String> permissions;
-        @Option(names = "--root_key_id", description = "deleting this id ends the macaroon (default: 0, which stays)")
+        @Option(names = "--root_key_id", description = "deleting this id ends the macaroon (default: 0, which only"
+                + " rotatemacaroons ends)")
         private long rootKeyId;
         @Mixin
         private MacaroonConditions conditions;
@@ -156,6 +159,20 @@ final class MacaroonVerbs {
             }
             return print(node.lightning().deleteMacaroonID(DeleteMacaroonIDRequest.newBuilder()
                     .setRootKeyId(Long.parseUnsignedLong(rootKeyId)).build()));
+        }
+    }
+
+    @Command(name = "rotatemacaroons", description = "Revoke all macaroons of root key 0, and write new files in every"
+            + " process's data folder.")
+    static final class RotateMacaroons extends Verb {
+        @Override
+        int ask(NodeClient node) {
+            RotateMacaroonsResponse answer = node.hub().rotateMacaroons(RotateMacaroonsRequest.getDefaultInstance());
+            if (answer.getOtherRootKeyIdsCount() > 0) {
+                progress("The macaroons of other root keys still hold. After a leak of admin.macaroon end them too,"
+                        + " with deletemacaroonid: they may have been baked with it.");
+            }
+            return print(answer);
         }
     }
 

@@ -2,11 +2,13 @@ package lnhub.ops.command;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Struct;
+import com.google.protobuf.Value;
 import com.google.protobuf.util.JsonFormat;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import lnhub.ops.access.ClientAccess;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,6 +17,8 @@ import picocli.CommandLine.ParameterException;
 
 /** Which node a verb asks, and with which files: lncli's options, and its places below the data folder. */
 public final class NodeOptions {
+    /** The beginning of an address in node.json at which a process listens on all addresses. */
+    static final String ALL_ADDRESSES = "^(0\\.0\\.0\\.0|\\[[0:]+]):";
     private static final int DEFAULT_PORT = 10_009;
 
     @Option(names = "--rpcserver", paramLabel = "HOST:PORT", description = "where the node's API listens (default: what"
@@ -32,6 +36,8 @@ public final class NodeOptions {
     @Option(names = "--macaroonpath", paramLabel = "FILE",
             description = "a macaroon, instead of the one for everything")
     private Path macaroon;
+    /** What node.json says, once it has been read. */
+    private Map<String, Value> listed = Map.of();
 
     /** For a command with options of its own: to the process that runs in that folder, and no other. */
     public static NodeClient connect(Path dataFolder, String network, CommandSpec command) throws IOException {
@@ -51,11 +57,22 @@ public final class NodeOptions {
         return isPlaintext() ? NodeClient.plaintext(address) : new NodeClient(address, access());
     }
 
-    /** A process writes there where it listens. If that is on all addresses, the certificate has loopback's. */
+    /** Where the process listens for gRPC. If that is on all addresses, the certificate has loopback's. */
     private Optional<String> inNodeFile() throws IOException {
+        listed = readNodeFile();
+        return Optional.ofNullable(listed.get("rpc"))
+                .map(rpc -> rpc.getStringValue().replaceFirst(ALL_ADDRESSES, "127.0.0.1:"));
+    }
+
+    /** The REST address in node.json, if the process that is asked was found by that file. */
+    Optional<String> restServer() {
+        return Optional.ofNullable(listed.get("rest")).map(Value::getStringValue);
+    }
+
+    private Map<String, Value> readNodeFile() throws IOException {
         Path file = folder.resolve("node.json");
         if (!Files.isReadable(file)) {
-            return Optional.empty();
+            return Map.of();
         }
         Struct.Builder json = Struct.newBuilder();
         try {
@@ -63,8 +80,7 @@ public final class NodeOptions {
         } catch (InvalidProtocolBufferException damaged) {
             throw new IOException(file + " is damaged: say with --rpcserver where the node listens", damaged);
         }
-        return Optional.ofNullable(json.getFieldsMap().get("rpc"))
-                .map(rpc -> rpc.getStringValue().replaceFirst("^(0\\.0\\.0\\.0|\\[[0:]+]):", "127.0.0.1:"));
+        return json.getFieldsMap();
     }
 
     /** A node of this machine may let us in without files; see {@code hub.rpc.plaintext-here}. */

@@ -40,6 +40,10 @@ abstract class Verb extends LocalVerb {
         }
     }
 
+    final NodeOptions options() {
+        return asked;
+    }
+
     /** What to do when it is not known whether the node did it. */
     String beforeRepeating() {
         return "look before you repeat it";

@@ -37,6 +37,7 @@ public final class Verbs {
                 new BookVerbs.DeleteFwdHistory(System.in), new BookVerbs.Books(),
                 new MacaroonVerbs.BakeMacaroon(),
                 new MacaroonVerbs.ListMacaroonIds(), new MacaroonVerbs.DeleteMacaroonId(),
+                new MacaroonVerbs.RotateMacaroons(), new PageLink(),
                 new MacaroonVerbs.ListPermissions(), new MacaroonVerbs.ConstrainMacaroon(),
                 new MacaroonVerbs.PrintMacaroon(), new LookupVerbs.GetNodeInfo(), new LookupVerbs.GetChanInfo(),
                 new LookupVerbs.Disconnect(), new LookupVerbs.SignMessage(), new LookupVerbs.VerifyMessage(),

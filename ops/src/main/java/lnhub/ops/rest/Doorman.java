@@ -79,7 +79,7 @@ final class Doorman extends ChannelInboundHandlerAdapter {
         if (!refused && message instanceof HttpRequest request && hasBody(request)) {
             requireMacaroon(client, request);
         }
-        if (!refused && message instanceof HttpRequest request && !said.isKnown() && isOfAClient(client, request)) {
+        if (!refused && message instanceof HttpRequest request && !said.isKnown() && isOfAClient(request)) {
             said.known();
         }
         if (refused) {
@@ -89,13 +89,13 @@ final class Doorman extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private boolean isOfAClient(ChannelHandlerContext client, HttpRequest request) {
+    private boolean isOfAClient(HttpRequest request) {
         try {
             AccessCheck.requireKnown(bakery, Upgrade.isWanted(request.headers()) ? Upgrade.macaroons(request.headers())
                     : RestHandler.macaroons(request.headers()), from);
             return true;
         } catch (StatusRuntimeException unknown) {
-            return RestHandler.isWithoutTls(client);
+            return false;
         }
     }
 

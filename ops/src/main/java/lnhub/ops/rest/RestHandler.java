@@ -99,7 +99,7 @@ final class RestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     /** Only somebody on this machine gets so far. */
-    static boolean isWithoutTls(ChannelHandlerContext client) {
+    private static boolean isWithoutTls(ChannelHandlerContext client) {
         return client.pipeline().get(SslHandler.class) == null;
     }
 
@@ -112,9 +112,6 @@ final class RestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         macaroons.forEach(macaroon -> headers.put(AccessCheck.MACAROON, macaroon));
         InetSocketAddress remote = (InetSocketAddress) client.channel().remoteAddress();
         headers.put(AccessCheck.BEHIND_GATEWAY, remote.getAddress().getHostAddress());
-        if (isWithoutTls(client)) {
-            headers.put(AccessCheck.PAGE_HERE, "yes");
-        }
         return headers;
     }
 

@@ -59,7 +59,7 @@ public final class RestServer implements AutoCloseable {
 
     /**
      * @param bind     port 0 takes any free one
-     * @param access   what clients are shown, and whether those of this machine see the page without TLS
+     * @param access   what clients are shown, and what they must show
      * @param served   all services
      * @param services where they are called
      * @param maxBytes of a request
@@ -79,11 +79,10 @@ public final class RestServer implements AutoCloseable {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel client) {
-                        boolean mayLook = access.pageHere()
-                                && client.remoteAddress().getAddress().isLoopbackAddress();
+                        boolean isLocal = client.remoteAddress().getAddress().isLoopbackAddress();
                         StrangersBytes said = new StrangersBytes(ofStrangers);
                         client.pipeline().addLast(said,
-                                mayLook ? new OptionalSslHandler(tls) : tls.newHandler(client.alloc()),
+                                isLocal ? new OptionalSslHandler(tls) : tls.newHandler(client.alloc()),
                                 new IdleStateHandler(true, 0, 0, IDLE_SECONDS, TimeUnit.SECONDS),
                                 new HttpServerCodec(limits()),
                                 new HttpServerKeepAliveHandler(), new Doorman(connections, access.bakery(), said),

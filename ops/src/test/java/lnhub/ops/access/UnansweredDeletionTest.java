@@ -23,6 +23,11 @@ class UnansweredDeletionTest {
         }
 
         @Override
+        public void raise(long id, int generation) throws IOException {
+            table.raise(id, generation);
+        }
+
+        @Override
         public boolean delete(long id) throws IOException {
             table.delete(id);
             throw new IOException("the connection has broken");

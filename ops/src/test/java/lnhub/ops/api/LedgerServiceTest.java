@@ -53,7 +53,7 @@ class LedgerServiceTest extends ApiFixture {
     void aSpanThatEndsBeforeItBeginsIsRefused() {
         assertThatThrownBy(() -> lightning.listPayments(ListPaymentsRequest.newBuilder().setCreationDateStart(5)
                 .setCreationDateEnd(5).build())).hasMessageContaining("INVALID_ARGUMENT: creation_date_start (5) must");
-        assertThatThrownBy(() -> lightning.listInvoices(ListInvoiceRequest.newBuilder().setCreationDateStart(-1)
+        assertThatThrownBy(() -> lightning.listInvoices(ListInvoiceRequest.newBuilder().setCreationDateStart(1L << 40)
                 .build())).hasMessageContaining("must be seconds since 1970");
     }
 

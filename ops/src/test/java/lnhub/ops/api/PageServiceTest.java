@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,6 +21,7 @@ import lnhub.actors.api.HtlcEvent.Htlc;
 import lnhub.actors.api.HtlcEvent.What;
 import lnhub.ops.FakeNode;
 import lnhub.ops.TestAccess;
+import lnhub.ops.access.ClientAccess;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.lnrpc.Channel;
 import lnhub.ops.lnrpc.LightningGrpc;
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the page shows is what the API says, and browsers of this machine see it at once. */
+/** What the page shows is what the API says, and only with a macaroon. */
 @Timeout(60)
 class PageServiceTest {
     @TempDir
@@ -50,7 +50,7 @@ class PageServiceTest {
 
     @BeforeEach
     void start() throws Exception {
-        ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids()).plaintextHere(true).pageHere(true);
+        ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids()).plaintextHere(true);
         server = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, node, access, TestAccess.PROCESS);
         api = NettyChannelBuilder.forAddress(server.address()).usePlaintext().build();
     }
@@ -62,16 +62,20 @@ class PageServiceTest {
         server.close();
     }
 
-    private JsonNode get(int status, ApiServer from, String path) throws Exception {
-        HttpResponse<String> answer = client.send(HttpRequest.newBuilder(URI.create(
-                "http://127.0.0.1:" + from.restAddress().getPort() + path)).timeout(Duration.ofSeconds(50)).build(),
-                HttpResponse.BodyHandlers.ofString());
+    private HttpRequest.Builder to(String path) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.restAddress().getPort() + path))
+                .timeout(Duration.ofSeconds(50));
+    }
+
+    private JsonNode answer(int status, HttpRequest.Builder request) throws Exception {
+        HttpResponse<String> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
         return new ObjectMapper().readTree(answer.body());
     }
 
     private JsonNode get(int status, String path) throws Exception {
-        return get(status, server, path);
+        return answer(status, to(path).header("Grpc-Metadata-macaroon",
+                ClientAccess.of(folder).macaroon().orElseThrow()));
     }
 
     private static void assertShows(JsonNode shown, Channel channel) {
@@ -163,10 +167,12 @@ class PageServiceTest {
     @Test
     void withoutTlsThereIsNothingButThePage() throws Exception {
         assertThat(get(400, "/v1/getinfo").path("message").asText()).contains("HTTPS");
-        try (ApiServer closed = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, node,
-                TestAccess.open(folder, "seed", new TestAccess.Ids()), TestAccess.PROCESS)) {
-            assertThatThrownBy(() -> get(200, closed, "/")).isInstanceOf(IOException.class);
-        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/hub/overview", "/hub/channels", "/hub/channel/5", "/hub/peer/02ab"})
+    void anotherUserOfThisMachineSeesNothing(String path) throws Exception {
+        assertThat(answer(401, to(path)).path("message").asText()).isEqualTo("expected 1 macaroon, got 0");
     }
 
     /** Browsers let every site open web sockets to this machine, and read what comes: only the server can refuse. */

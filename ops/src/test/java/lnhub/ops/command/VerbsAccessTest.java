@@ -38,6 +38,30 @@ class VerbsAccessTest extends VerbsFixture {
         assertThat(err.toString()).contains("invalid permission entity");
     }
 
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1:8081, http://127.0.0.1:8081", "[0:0:0:0:0:0:0:1]:8081, http://[::1]:8081",
+        "0.0.0.0:8081, https://localhost:8081", "192.0.2.1:8081, https://192.0.2.1:8081"})
+    void thePagesLinkAllowsNothingButThePage(String rest, String origin) throws Exception {
+        Files.writeString(folder.resolve("node.json"),
+                "{\"rpc\":\"127.0.0.1:" + server.address().getPort() + "\",\"rest\":\"" + rest + "\"}");
+        assertThat(plain("page", "--data-folder", folder.toString())).as(err.toString()).isZero();
+        String[] link = out.toString().strip().split("/#macaroon=");
+        assertThat(link[0]).isEqualTo(origin);
+
+        assertThat(plain("printmacaroon", link[1])).isZero();
+        assertThat(new ObjectMapper().readTree(out.toString()).path("permissions")).extracting(JsonNode::asText)
+                .containsExactly("uri:/hubrpc.Page/ChannelTable", "uri:/hubrpc.Page/Overview",
+                        "uri:/hubrpc.Page/Story");
+        assertThat(run("page")).as("node.json may be another process's").isEqualTo(2);
+    }
+
+    @Test
+    void noMacaroonIsRotatedWhileThePreviousReleaseMayRun() throws Exception {
+        assertThat(run("rotatemacaroons")).isEqualTo(1);
+        assertThat(err.toString()).contains("nothing was revoked", "commit-version");
+        assertThat(folder.resolve("data/chain/bitcoin/regtest/macaroon-generation")).doesNotExist();
+    }
+
     /** No node is needed for it. */
     @Test
     void aMacaroonIsNarrowedDownAndShown() throws Exception {

@@ -16,12 +16,16 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import lnhub.ops.FakeNode;
 import lnhub.ops.TestAccess;
 import lnhub.ops.api.ApiServer;
+import lnhub.ops.command.NodeClient;
+import lnhub.ops.command.PageLink;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class PageInBrowserTest {
     private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome");
+    private static final String MACAROON = "Grpc-Metadata-macaroon";
     private static final int SECONDS = 120;
     private static final int OPEN_MS = 600_000;
     /** How many elements there are early and late, and what is wider than the screen. */
@@ -74,7 +79,11 @@ class PageInBrowserTest {
     private Path folder;
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final AtomicInteger looks = new AtomicInteger();
+    /** The address and the Referer of each request. */
+    private final Set<String> addresses = ConcurrentHashMap.newKeySet();
     private HttpServer address;
+    /** The fragment of what "hub page" prints. */
+    private String link;
     private volatile String script = LOOK;
 
     private static FakeNode node(String peerAlias) {
@@ -84,8 +93,11 @@ class PageInBrowserTest {
     }
 
     private ApiServer serve(FakeNode node) throws IOException {
-        return ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, node,
-                TestAccess.open(folder, "seed", new TestAccess.Ids()).pageHere(true), TestAccess.PROCESS);
+        ApiServer server = TestAccess.serve(node, folder);
+        try (NodeClient admin = NodeClient.of(server.address(), folder)) {
+            link = "#" + PageLink.onLoopback(admin, "localhost").getFragment();
+        }
+        return server;
     }
 
     @BeforeEach
@@ -104,26 +116,28 @@ class PageInBrowserTest {
     private void pass(HttpExchange asked, ApiServer to) throws IOException {
         try (asked) {
             if (asked.getRequestURI().getPath().equals("/look.js")) {
-                answer(asked, "text/javascript", script);
+                answer(asked, 200, "text/javascript", script);
                 return;
             }
-            HttpResponse<String> told = client.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:"
-                    + to.restAddress().getPort() + asked.getRequestURI())).build(),
-                    HttpResponse.BodyHandlers.ofString());
+            addresses.add(asked.getRequestURI() + " " + asked.getRequestHeaders().get("Referer"));
+            HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:"
+                    + to.restAddress().getPort() + asked.getRequestURI()));
+            asked.getRequestHeaders().getOrDefault(MACAROON, List.of()).forEach(hex -> request.header(MACAROON, hex));
+            HttpResponse<String> told = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
             told.headers().firstValue("content-security-policy").ifPresent(policy ->
                     asked.getResponseHeaders().set("Content-Security-Policy",
                             policy.replace("frame-ancestors 'none'", "frame-ancestors 'self'")));
-            answer(asked, told.headers().firstValue("content-type").orElseThrow(),
+            answer(asked, told.statusCode(), told.headers().firstValue("content-type").orElseThrow(),
                     told.body().replace("</head>", "<script src=\"look.js\"></script></head>"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private static void answer(HttpExchange asked, String type, String text) throws IOException {
+    private static void answer(HttpExchange asked, int status, String type, String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         asked.getResponseHeaders().set("Content-Type", type);
-        asked.sendResponseHeaders(200, bytes.length);
+        asked.sendResponseHeaders(status, bytes.length);
         asked.getResponseBody().write(bytes);
     }
 
@@ -154,7 +168,7 @@ class PageInBrowserTest {
     void showsWhatTheApiSaysAndTakesNamesForText() throws Exception {
         try (ApiServer server = serve(node("<img src=x onerror=\"document.body.dataset.taken=1\">"))) {
             address.createContext("/", asked -> pass(asked, server));
-            String page = open("#channel/" + FakeNode.SCID.value());
+            String page = open(link + "&channel/" + FakeNode.SCID.value());
             assertThat(page).contains("2 things need you.", "Process 10.0.0.2:25520 does not answer.",
                     ">596,530<", ">399,000<", ">15.4<", "Incoming, 14 days", "&lt;img src=x onerror=",
                     "Fee rate: from 400 to 520 ppm", "Our balance: from 600,000 to 150,000 sat",
@@ -163,6 +177,20 @@ class PageInBrowserTest {
             String[] look = page.substring(page.indexOf("data-look=\"") + 11).split("\"", 2)[0].split(" ");
             assertThat(look[1]).as("elements after ten minutes").isEqualTo(look[0]);
             assertThat(look[2]).as("pixels that are wider than the screen").isEqualTo("0");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyTheLinkShowsDataAndItsMacaroonStaysInNoAddress(boolean withLink) throws Exception {
+        script = "setTimeout(() => document.documentElement.dataset.address = location.href, 3000);";
+        try (ApiServer server = serve(node("a peer's alias"))) {
+            address.createContext("/", asked -> pass(asked, server));
+            String page = open(withLink ? link : "", 5_000);
+            assertThat(page.contains("a peer's alias")).isEqualTo(withLink);
+            assertThat(page.contains("A macaroon is needed.")).isEqualTo(!withLink);
+            assertThat(page).contains("data-address=\"http://127.0.0.1:" + address.getAddress().getPort() + "/\"");
+            assertThat(addresses).isNotEmpty().noneMatch(sent -> sent.contains(link.split("=")[1]));
         }
     }
 
@@ -178,7 +206,7 @@ class PageInBrowserTest {
                     pass(asked, look < 10 ? dies : lives);
                 }
             });
-            assertThat(open("")).contains("as the other tells", "2 things need you.")
+            assertThat(open(link)).contains("as the other tells", "2 things need you.")
                     .doesNotContain("as the first tells");
         }
     }
@@ -194,7 +222,8 @@ class PageInBrowserTest {
             address.createContext("/", asked -> pass(asked, server));
             address.createContext("/frame", asked -> {
                 try (asked) {
-                    answer(asked, "text/html", "<iframe src='/' width=" + width + " height=900></iframe>");
+                    answer(asked, 200, "text/html",
+                            "<iframe src='/" + link + "' width=" + width + " height=900></iframe>");
                 }
             });
             String told = open("frame", 30_000).replaceAll("(?s).*data-told=\"(.*?)\".*", "$1");

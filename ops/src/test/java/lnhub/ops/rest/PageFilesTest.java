@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The files of the page, and who gets what it shows without a macaroon. */
+/** The files of the page, and what is answered without TLS. */
 class PageFilesTest {
     private static final List<String> SCRIPTS = List.of("page.js", "dom.js", "charts.js", "show.js", "story.js");
 

@@ -10,6 +10,8 @@ public enum Capability {
     USED_SPLICE_TXIDS(3),
     /** Moving a channel that has lost data to the funding output of a later backup. */
     LATER_BACKUPS(3),
+    /** Root key 0 has a generation, which a process of the previous release would ignore. */
+    MACAROON_ROTATION(3),
     ;
 
     private final int clusterVersion;

@@ -35,6 +35,13 @@ public final class MacaroonKeys {
                 || Sql.update(connection, "UPDATE macaroon_key SET in_use = TRUE WHERE id = ?", id) == 1);
     }
 
+    /** Takes an id into use as if it had been deleted that often, unless it was more often. */
+    public void raise(long id, int deletions) throws SQLException {
+        Sql.transaction(dataSource, connection -> Sql.insertIfAbsent(connection, TABLE, id, deletions, true)
+                || Sql.update(connection, "UPDATE macaroon_key SET in_use = TRUE, deletions = GREATEST(deletions, ?)"
+                        + " WHERE id = ?", deletions, id) == 1);
+    }
+
     /** @return false when it was not in use */
     public boolean delete(long id) throws SQLException {
         return Sql.transaction(dataSource, connection -> Sql.update(connection,

@@ -32,6 +32,10 @@ class MacaroonKeysTest {
             assertThat(keys.inUse()).isEqualTo(Map.of(-1L, 0));
             keys.use(7);
             assertThat(keys.inUse()).isEqualTo(Map.of(7L, 1, -1L, 0));
+            keys.raise(0, 5);
+            keys.raise(0, 9);
+            keys.raise(0, 6);
+            assertThat(keys.inUse()).containsEntry(0L, 9);
         }
     }
 }

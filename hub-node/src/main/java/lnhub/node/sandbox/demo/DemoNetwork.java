@@ -18,6 +18,9 @@ import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.processes.Await;
 import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.node.sandbox.processes.LocalCluster;
+import lnhub.ops.access.ClientAccess;
+import lnhub.ops.command.NodeClient;
+import lnhub.ops.command.PageLink;
 
 /** The four nodes: alice, bob and carol in this process, the hub in its own, or in several. */
 final class DemoNetwork implements AutoCloseable {
@@ -169,7 +172,7 @@ final class DemoNetwork implements AutoCloseable {
 
     /** Where browsers of this machine see the hub at work. */
     String page() {
-        return "http://" + NodeFile.text(page) + "/";
+        return PageLink.onLoopback(nodes.get(1).client(), NodeFile.text(page)).toString();
     }
 
     /** alice, hub, bob, carol. */

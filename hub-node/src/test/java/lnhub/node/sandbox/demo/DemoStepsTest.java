@@ -69,6 +69,11 @@ class DemoStepsTest {
         }
 
         @Override
+        public void raise(long id, int generation) {
+            throw new IllegalStateException("root key " + id + " is rotated");
+        }
+
+        @Override
         public boolean delete(long id) {
             return false;
         }

@@ -106,6 +106,16 @@ function enter(bytes) {
   look();
 }
 
+/** Keeps the macaroon of a link from "hub page", and removes it from the address bar and the tab's history. */
+function takeLink() {
+  const [, hex, rest] = location.hash.match(/^#macaroon=([0-9a-f]+)&?(.*)/) ?? [];
+  if (hex) {
+    sessionStorage.setItem(KEPT, hex);
+    history.replaceState(null, '', location.pathname + (rest && `#${rest}`));
+  }
+  return Boolean(hex);
+}
+
 byId('door').addEventListener('submit', event => {
   event.preventDefault();
   const hex = byId('macaroon').value.trim();
@@ -128,5 +138,6 @@ byId('story').addEventListener('close', () => {
   }
 });
 document.addEventListener('visibilitychange', () => document.hidden || look());
-addEventListener('hashchange', tell);
+addEventListener('hashchange', () => takeLink() ? look().then(tell) : tell());
+takeLink();
 look().then(tell);
