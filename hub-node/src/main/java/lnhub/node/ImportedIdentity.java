@@ -17,6 +17,7 @@ import lnhub.persistence.tables.LndImportTable.State;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.signer.NodeKeys;
+import lnhub.protocol.units.WrittenText;
 
 /**
  * The import's part in a start: lnd's root key is used only with a database that has taken over lnd's channels. With
@@ -96,8 +97,8 @@ public final class ImportedIdentity {
     /** With lnd's alias and colour in the place of the defaults. */
     public NodeSettings named(NodeSettings settings, Config raw) {
         Predicate<String> isDefault = key -> raw.getString(key).equals(ConfigFactory.defaultReference().getString(key));
-        return row.filter(lnd -> !lnd.alias().isEmpty()).map(lnd -> settings.named(
-                isDefault.test("hub.alias") ? lnd.alias() : settings.alias(),
+        return row.filter(lnd -> !WrittenText.withoutForbidden(lnd.alias()).isEmpty()).map(lnd -> settings.named(
+                isDefault.test("hub.alias") ? WrittenText.withoutForbidden(lnd.alias()) : settings.alias(),
                 isDefault.test("hub.color") ? lnd.rgbColor() : settings.rgbColor())).orElse(settings);
     }
 }

@@ -6,7 +6,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import lnhub.actors.api.NodePortrait;
 import lnhub.actors.books.BookCalls;
 import lnhub.actors.chain.FeeRates;
 import lnhub.node.bitcoind.zmq.ZmqSubscriber;
@@ -59,7 +59,6 @@ public record NodeConfig(
 
     private static final Map<String, Integer> BITCOIN_RPC_PORTS =
             Map.of("mainnet", 8332, "testnet", 18332, "testnet4", 48332, "signet", 38332, "regtest", 18443);
-    private static final int MAX_ALIAS_BYTES = 32;
     /** 10,000 satoshi per virtual byte: beyond it there is a slip of units. */
     private static final int MAX_FEERATE_PER_KW = 2_500_000;
     private static final int MAX_RECOVERY_WINDOW = 1_000_000;
@@ -194,7 +193,8 @@ public record NodeConfig(
         checkPorts(hub, listen, api, health, cluster);
         return new NodeConfig(
                 network,
-                hub.parsed("alias", "1 to " + MAX_ALIAS_BYTES + " bytes of UTF-8", NodeConfig::alias),
+                hub.parsed("alias", "1 to " + NodePortrait.MAX_ALIAS_BYTES
+                        + " bytes of UTF-8 without control or invisible characters", NodePortrait::checkedAlias),
                 hub.parsed("color", "#rrggbb in hexadecimal", NodeConfig::color),
                 dataFolder(hub, warnings),
                 file(hub.section("seed"), "passphrase-file"),
@@ -401,14 +401,6 @@ public record NodeConfig(
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(e);
         }
-    }
-
-    private static String alias(String text) {
-        int length = text.getBytes(StandardCharsets.UTF_8).length;
-        if (length == 0 || length > MAX_ALIAS_BYTES) {
-            throw new IllegalArgumentException("alias of " + length + " bytes");
-        }
-        return text;
     }
 
     private static int color(String text) {

@@ -64,6 +64,7 @@ class NodeConfigTest {
     @CsvSource(delimiter = '|', value = {
         "hub.network = bitcoin | hub.network must be one of mainnet, regtest, signet, testnet, testnet4, got bitcoin",
         "hub.alias = \"\" | hub.alias must be 1 to 32 bytes",
+        "hub.alias = \"a\\u0000b\" | hub.alias must be 1 to 32 bytes of UTF-8 without control",
         "hub.alias = 123456789012345678901234567890123 | hub.alias must be 1 to 32 bytes",
         "hub.color = blue | hub.color must be #rrggbb",
         "hub.listen.port = 65536 | hub.listen.port must be a whole number from 0 to 65535, got 65536",

@@ -12,6 +12,11 @@ public final class WrittenText {
     private WrittenText() {
     }
 
+    /** For text that another program has written, and that nobody can be asked to correct. */
+    public static String withoutForbidden(String text) {
+        return FORBIDDEN.matcher(text).replaceAll("");
+    }
+
     /**
      * @param maxBytes of UTF-8
      * @return the text

@@ -18,6 +18,7 @@ class WrittenTextTest {
         String text = "a🍵" + Character.toString(Integer.parseInt(hex, 16)) + "b";
         assertThatIllegalArgumentException().isThrownBy(() -> WrittenText.checked(text, 32))
                 .withMessageContaining("character 3 is U+" + hex);
+        assertThat(WrittenText.withoutForbidden(text)).isEqualTo("a🍵b");
     }
 
     @ParameterizedTest
