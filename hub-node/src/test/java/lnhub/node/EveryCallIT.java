@@ -66,7 +66,8 @@ class EveryCallIT {
                 WatchtowerClientGrpc.getServiceDescriptor())
                 .map(ServiceDescriptor::getMethods).flatMap(methods -> methods.stream())
                 .filter(call -> call.getType().clientSendsOneMessage()
-                        && !call.equals(LightningGrpc.getStopDaemonMethod()));
+                        && !call.equals(LightningGrpc.getStopDaemonMethod())
+                        && !call.equals(HubGrpc.getRotateMacaroonsMethod()));
     }
 
     @Test
@@ -79,7 +80,8 @@ class EveryCallIT {
                 for (Filling filling : Filling.values()) {
                     calls().forEach(call -> {
                         Status end = end(client.lightning().getChannel(), call, filling);
-                        if (List.of(Status.Code.INTERNAL, Status.Code.UNKNOWN).contains(end.getCode())) {
+                        if (List.of(Status.Code.INTERNAL, Status.Code.UNKNOWN, Status.Code.UNAUTHENTICATED)
+                                .contains(end.getCode())) {
                             faults.add(call.getFullMethodName() + ", " + filling + ": " + end.getDescription());
                         }
                     });

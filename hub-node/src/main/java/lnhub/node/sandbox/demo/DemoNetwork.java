@@ -18,8 +18,6 @@ import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.processes.Await;
 import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.node.sandbox.processes.LocalCluster;
-import lnhub.ops.access.ClientAccess;
-import lnhub.ops.command.NodeClient;
 import lnhub.ops.command.PageLink;
 
 /** The four nodes: alice, bob and carol in this process, the hub in its own, or in several. */
