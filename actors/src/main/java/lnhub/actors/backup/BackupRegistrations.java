@@ -10,12 +10,6 @@ import lnhub.protocol.units.ShortChannelId;
 
 /** 821 to 829: channels as backups have them, and what is told when they are made and restored. */
 public final class BackupRegistrations {
-    private record RestoreV1(ParamsV2 params, Optional<ShortChannelId> place, int openedAtHeight) {
-        Command.Restore now() {
-            return new Command.Restore(params.now(), params.output(), place, openedAtHeight);
-        }
-    }
-
     private record SavedChannelV1(ParamsV2 params, Optional<ShortChannelId> place, int openedAtHeight,
             List<PeerCommand.Address> addresses) {
         SavedChannel now() {
@@ -27,8 +21,7 @@ public final class BackupRegistrations {
     }
 
     public static void register(KryoRegistry.Builder table) {
-        table.register(821, Command.Restore.class, 2)
-                .former(Command.Restore.class, 1, RestoreV1.class, RestoreV1::now);
+        table.message(821, Command.Restore.class, 2);
         table.register(822, PeerCommand.Locate.class, 1);
         table.register(823, PeerCommand.Located.class, 1);
         table.register(824, PeerCommand.Recall.class, 1);

@@ -1,14 +1,9 @@
 package lnhub.actors.directory;
 
-import akka.actor.typed.ActorRef;
-import java.util.Optional;
 import lnhub.actors.forward.BalanceChange;
 import lnhub.actors.forward.HostedChannel;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.persistence.kryo.KryoRegistry;
-import lnhub.persistence.kryo.SingleFundingForms.ParamsV2;
-import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
 
@@ -22,36 +17,20 @@ public final class DirectoryRegistrations {
         }
     }
 
-    private record NodeChannelV1(ChannelRef ref, ParamsV2 params, ShortChannelId shortChannelId,
-            Optional<ShortChannelId> remoteAlias, boolean usable, long sendableMsat, int freeSlots,
-            RelayPolicy policy) {
-        NodeChannel now() {
-            return new NodeChannel(ref, params.now(), params.output(), shortChannelId, remoteAlias, usable,
-                    sendableMsat, freeSlots, policy);
-        }
-    }
-
-    private record MarkV1(ActorRef<DirectoryMessage> from, long sequence) {
-    }
-
     private DirectoryRegistrations() {
     }
 
     public static void register(KryoRegistry.Builder table) {
-        table.register(700, NodeChannel.class, 2).former(NodeChannel.class, 1, NodeChannelV1.class, NodeChannelV1::now);
+        table.message(700, NodeChannel.class, 2);
         table.register(701, RelayPolicy.class, 2);
         table.former(RelayPolicy.class, 1, RelayPolicyV1.class, RelayPolicyV1::now);
         table.register(708, InboundFee.class, 1);
-        table.register(702, HostedChannel.class, 2);
-        table.former(HostedChannel.class, 1, HostedChannelV1.class,
-                former -> new HostedChannel(former.ref, former.open, former.anchors, former.revision));
+        table.message(702, HostedChannel.class, 2);
         table.register(703, BalanceChange.class, 1);
         table.register(704, DirectoryMessage.Ask.class, 1);
         table.register(705, DirectoryMessage.Everything.class, 1);
         table.register(706, DirectoryMessage.Changes.class, 1);
-        table.register(707, DirectoryMessage.Mark.class, 2);
-        table.former(DirectoryMessage.Mark.class, 1, MarkV1.class,
-                former -> new DirectoryMessage.Mark(former.from, former.sequence, 0));
+        table.message(707, DirectoryMessage.Mark.class, 2);
         table.register(710, ShownChannel.class, 1);
         table.register(711, ChannelSummary.class, 1);
         table.register(712, QueryMessage.Page.class, 1);
@@ -62,8 +41,5 @@ public final class DirectoryRegistrations {
         table.register(717, MemberQuery.Connections.class, 1);
         table.register(718, MemberQuery.Load.class, 1);
         table.register(719, MemberLoad.class, 1);
-    }
-
-    private record HostedChannelV1(ChannelRef ref, Optional<NodeChannel> open, boolean anchors, long revision) {
     }
 }

@@ -1,120 +1,21 @@
 package lnhub.actors.messages;
 
-import akka.actor.typed.ActorRef;
-import java.util.Optional;
-import java.util.OptionalInt;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.candidates.SpliceRequest;
-import lnhub.protocol.channel.commitment.Origin;
-import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.interactivetx.Contribution;
 import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.CoinChoice;
-import lnhub.protocol.transactions.CommitmentFormat;
-import lnhub.protocol.units.Bytes;
-import lnhub.protocol.units.Bytes32;
-import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.wire.OpenChannel;
 
 /**
  * 600 to 699, 812 to 814, 847 to 862, 1060 to 1069: what channels, peers and connections tell each other between the
- * processes of a node. A process of the release before reads them, so they have versions as stored records have. What
- * an actor tells itself never leaves its process and has no number; a command of the pure channel has one whoever gives
- * it.
+ * processes of a node. A process of the previous release reads them, so they have versions. What an actor tells itself
+ * never leaves its process and has no number; a command of the pure channel has one whoever gives it.
  */
 public final class MessageRegistrations {
     private MessageRegistrations() {
-    }
-
-    /** Whoever asked did not say how far it knew the chain. */
-    private record UpstreamExpiringV1(Origin origin) {
-        Command.UpstreamExpiring now() {
-            return new Command.UpstreamExpiring(origin, 0);
-        }
-    }
-
-    private record OfferV1(Origin origin, long floor, long amountMsat, Bytes32 paymentHash, long cltvExpiry,
-            Bytes onion) {
-        Offer now() {
-            return new Offer(origin, floor, amountMsat, paymentHash, cltvExpiry, onion);
-        }
-    }
-
-    private record OpenV1(ChannelRef ref, PublicKey remoteNodeId, Bytes32 temporaryChannelId, long fundingSat,
-            long pushMsat, boolean announce, CommitmentFormat format, Bytes closeScript) {
-        Command.Open now() {
-            return new Command.Open(ref, remoteNodeId, temporaryChannelId, fundingSat, pushMsat, announce, format,
-                    closeScript);
-        }
-    }
-
-    private record OpenV2(ChannelRef ref, PublicKey remoteNodeId, Bytes32 temporaryChannelId, long fundingSat,
-            long pushMsat, boolean announce, CommitmentFormat format, Bytes closeScript, OptionalInt feeratePerKw) {
-        Command.Open now() {
-            return new Command.Open(ref, remoteNodeId, temporaryChannelId, fundingSat, pushMsat, announce, format,
-                    closeScript, feeratePerKw);
-        }
-    }
-
-    private record AcceptV1(ChannelRef ref, PublicKey remoteNodeId, OpenChannel message, Bytes closeScript) {
-        Command.Accept now() {
-            return new Command.Accept(ref, remoteNodeId, message, closeScript);
-        }
-    }
-
-    private record CloseV1() {
-        Command.Close now() {
-            return new Command.Close();
-        }
-    }
-
-    private record CloseV2(OptionalInt feeratePerKw) {
-        Command.Close now() {
-            return new Command.Close(feeratePerKw);
-        }
-    }
-
-    private record OfferV2(Origin origin, long floor, long amountMsat, Bytes32 paymentHash, long cltvExpiry,
-            Bytes onion, long untilMs) {
-        Offer now() {
-            return new Offer(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, untilMs, 0);
-        }
-    }
-
-    private record OfferV3(Origin origin, long floor, long amountMsat, Bytes32 paymentHash, long cltvExpiry,
-            Bytes onion, long untilMs, long upstreamExpiry) {
-        Offer now() {
-            return new Offer(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, untilMs, upstreamExpiry);
-        }
-    }
-
-    private record PeerFeaturesV1(boolean anySegwit, boolean upfrontShutdown, boolean largeChannels, boolean anchors) {
-        Command.PeerFeatures now() {
-            return new Command.PeerFeatures(anySegwit, upfrontShutdown, largeChannels, anchors);
-        }
-    }
-
-    private record CloseV3(OptionalInt feeratePerKw, OptionalInt highestPerKw) {
-        Command.Close now() {
-            return new Command.Close(feeratePerKw, highestPerKw);
-        }
-    }
-
-    private record OpenWithPeerV1(long fundingSat, long pushMsat, boolean announce, boolean anchors,
-            Optional<String> closeAddress, ActorRef<Effect.Outcome> replyTo) {
-        PeerCommand.Open now() {
-            return new PeerCommand.Open(fundingSat, pushMsat, announce, anchors, closeAddress, replyTo);
-        }
-    }
-
-    private record OpenWithPeerV2(long fundingSat, long pushMsat, boolean announce, boolean anchors,
-            Optional<String> closeAddress, ActorRef<Effect.Outcome> replyTo, OptionalInt feeratePerKw) {
-        PeerCommand.Open now() {
-            return new PeerCommand.Open(fundingSat, pushMsat, announce, anchors, closeAddress, replyTo, feeratePerKw);
-        }
     }
 
     public static void register(KryoRegistry.Builder table) {
@@ -147,17 +48,10 @@ public final class MessageRegistrations {
         table.register(611, Command.PeerError.class, 1);
         table.register(612, Command.Connected.class, 1);
         table.register(613, Command.Disconnected.class, 1);
-        table.register(614, Command.PeerFeatures.class, 2);
-        table.former(Command.PeerFeatures.class, 1, PeerFeaturesV1.class, PeerFeaturesV1::now);
-        table.register(615, Command.Open.class, 3);
-        table.former(Command.Open.class, 1, OpenV1.class, OpenV1::now);
-        table.former(Command.Open.class, 2, OpenV2.class, OpenV2::now);
-        table.register(616, Command.Accept.class, 2);
-        table.former(Command.Accept.class, 1, AcceptV1.class, AcceptV1::now);
-        table.register(617, Command.Close.class, 4);
-        table.former(Command.Close.class, 1, CloseV1.class, CloseV1::now);
-        table.former(Command.Close.class, 2, CloseV2.class, CloseV2::now);
-        table.former(Command.Close.class, 3, CloseV3.class, CloseV3::now);
+        table.message(614, Command.PeerFeatures.class, 2);
+        table.message(615, Command.Open.class, 3);
+        table.message(616, Command.Accept.class, 2);
+        table.message(617, Command.Close.class, 4);
         table.register(618, Command.DeclareLost.class, 1);
         table.register(619, Command.ForceClose.class, 1);
         table.register(992, Command.TrustImport.class, 1);
@@ -194,13 +88,9 @@ public final class MessageRegistrations {
     }
 
     private static void fromOtherChannels(KryoRegistry.Builder table) {
-        table.register(640, Offer.class, 4);
-        table.former(Offer.class, 1, OfferV1.class, OfferV1::now);
-        table.former(Offer.class, 2, OfferV2.class, OfferV2::now);
-        table.former(Offer.class, 3, OfferV3.class, OfferV3::now);
+        table.message(640, Offer.class, 4);
         table.register(641, Command.OfferHtlc.class, 1);
-        table.register(642, Command.UpstreamExpiring.class, 2);
-        table.former(Command.UpstreamExpiring.class, 1, UpstreamExpiringV1.class, UpstreamExpiringV1::now);
+        table.message(642, Command.UpstreamExpiring.class, 2);
         table.register(643, Command.OfferTaken.class, 1);
         table.register(644, Command.OfferRefused.class, 1);
         table.register(645, Command.Settle.class, 1);
@@ -241,9 +131,7 @@ public final class MessageRegistrations {
         table.register(665, PeerCommand.Unrouted.class, 1);
         table.register(666, PeerCommand.Failed.class, 1);
         table.register(667, PeerCommand.Connect.class, 1);
-        table.register(668, PeerCommand.Open.class, 3);
-        table.former(PeerCommand.Open.class, 1, OpenWithPeerV1.class, OpenWithPeerV1::now);
-        table.former(PeerCommand.Open.class, 2, OpenWithPeerV2.class, OpenWithPeerV2::now);
+        table.message(668, PeerCommand.Open.class, 3);
         table.register(669, PeerCommand.Query.class, 1);
         table.register(670, PeerCommand.Status.class, 1);
         table.register(671, PeerCommand.Answer.Done.class, 1);

@@ -13,12 +13,6 @@ import lnhub.protocol.channel.HeldForward;
  * they tell of, too.
  */
 public final class NewsRegistrations {
-    private record RefusedV1(int failureCode) {
-        HtlcEvent.What.Refused now() {
-            return new HtlcEvent.What.Refused(failureCode);
-        }
-    }
-
     private NewsRegistrations() {
     }
 
@@ -40,8 +34,7 @@ public final class NewsRegistrations {
         table.register(793, HtlcEvent.What.Offered.class, 1);
         table.register(794, HtlcEvent.What.Failed.class, 1);
         table.register(795, HtlcEvent.What.Settled.class, 1);
-        table.register(796, HtlcEvent.What.Refused.class, 2);
-        table.former(HtlcEvent.What.Refused.class, 1, RefusedV1.class, RefusedV1::now);
+        table.message(796, HtlcEvent.What.Refused.class, 2);
         table.enumeration(957, HtlcEvent.Cause.class, NewsRegistrations::number);
         table.register(797, HtlcEvent.What.Ended.class, 1);
         table.register(798, HtlcNews.Admitted.class, 1);

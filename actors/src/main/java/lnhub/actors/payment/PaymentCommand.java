@@ -50,13 +50,13 @@ public sealed interface PaymentCommand {
     /**
      * A channel does not take the HTLC of this attempt.
      *
-     * @param channel empty from a process of an older build
+     * @param channel that refuses; never empty
      * @param failure encoded (BOLT 4)
      */
     record Refused(long number, Optional<ChannelRef> channel, Bytes failure) implements PaymentCommand {
         /** Where a failover has lost an attempt its number is given anew, and its channel may still answer. */
         boolean isOfItsChannel(PaymentState state) {
-            return channel.isEmpty() || state.attempt(number).filter(open -> open.isOpenIn(channel.get())).isPresent();
+            return state.attempt(number).filter(open -> channel.filter(open::isOpenIn).isPresent()).isPresent();
         }
     }
 

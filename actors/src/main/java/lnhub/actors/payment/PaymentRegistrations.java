@@ -1,6 +1,5 @@
 package lnhub.actors.payment;
 
-import akka.actor.typed.ActorRef;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +24,6 @@ import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
-import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
 /**
@@ -91,13 +89,6 @@ public final class PaymentRegistrations {
         }
     }
 
-    /** Its height may be reckoned, and after a start above every deadline: as a tip it would end what waits. */
-    private record ReceiveV1(ChannelRef channel, Effect.Deliver delivery, int blockHeight) {
-        InvoiceCommand.Receive now() {
-            return new InvoiceCommand.Receive(channel, delivery, blockHeight, 0);
-        }
-    }
-
     private record SettledV1(HtlcKey htlc, long amountMsat, long atMs) {
         InvoiceEvent.InvoiceSettled now() {
             return new InvoiceEvent.InvoiceSettled(htlc, amountMsat, atMs, Map.of(), Optional.empty());
@@ -107,26 +98,6 @@ public final class PaymentRegistrations {
     private record SettledV2(HtlcKey htlc, long amountMsat, long atMs, Map<Long, Bytes> records) {
         InvoiceEvent.InvoiceSettled now() {
             return new InvoiceEvent.InvoiceSettled(htlc, amountMsat, atMs, records, Optional.empty());
-        }
-    }
-
-    private record PayV1(PaymentOrder order, ActorRef<PaymentAnswer> replyTo) {
-        PaymentCommand.Pay now() {
-            return new PaymentCommand.Pay(order, Long.MAX_VALUE, replyTo);
-        }
-    }
-
-    private record RefusedV1(long number, Bytes failure) {
-        PaymentCommand.Refused now() {
-            return new PaymentCommand.Refused(number, Optional.empty(), failure);
-        }
-    }
-
-    private record FinalV1(long amountMsat, long outgoingCltv, Optional<Bytes32> paymentSecret, long totalMsat,
-            Optional<Bytes> paymentMetadata, Optional<Bytes32> keysendPreimage) {
-        HopPayload.Final now() {
-            return new HopPayload.Final(amountMsat, outgoingCltv, paymentSecret, totalMsat, paymentMetadata,
-                    keysendPreimage);
         }
     }
 
@@ -165,8 +136,7 @@ public final class PaymentRegistrations {
         table.register(513, InvoiceAnswer.Unknown.class, 1);
         table.register(514, InvoiceCommand.Add.class, 1);
         table.register(515, InvoiceCommand.Lookup.class, 1);
-        table.register(516, InvoiceCommand.Receive.class, 2);
-        table.former(InvoiceCommand.Receive.class, 1, ReceiveV1.class, ReceiveV1::now);
+        table.message(516, InvoiceCommand.Receive.class, 2);
         table.register(517, InvoiceCommand.Stop.class, 1);
         table.register(518, InvoiceCommand.Wake.class, 1);
         table.enumeration(519, InvoiceStatus.class, PaymentRegistrations::number);
@@ -204,12 +174,10 @@ public final class PaymentRegistrations {
         table.register(554, PaymentAnswer.AlreadyExists.class, 1);
         table.register(555, PaymentAnswer.Unknown.class, 1);
         table.register(556, PaymentAnswer.AlreadyPaid.class, 1);
-        table.register(560, PaymentCommand.Pay.class, 2);
-        table.former(PaymentCommand.Pay.class, 1, PayV1.class, PayV1::now);
+        table.message(560, PaymentCommand.Pay.class, 2);
         table.register(561, PaymentCommand.Track.class, 1);
         table.register(562, PaymentCommand.Taken.class, 1);
-        table.register(563, PaymentCommand.Refused.class, 2);
-        table.former(PaymentCommand.Refused.class, 1, RefusedV1.class, RefusedV1::now);
+        table.message(563, PaymentCommand.Refused.class, 2);
         table.register(564, PaymentCommand.Settled.class, 1);
         table.register(565, PaymentCommand.Wake.class, 1);
         table.register(566, PaymentCommand.Stop.class, 1);
@@ -221,8 +189,7 @@ public final class PaymentRegistrations {
         table.register(590, RoutingHint.class, 1);
         table.register(591, RoutingHint.Hop.class, 1);
         table.register(592, Effect.Deliver.class, 1);
-        table.register(593, HopPayload.Final.class, 2);
-        table.former(HopPayload.Final.class, 1, FinalV1.class, FinalV1::now);
+        table.message(593, HopPayload.Final.class, 2);
         table.register(594, BlindedTail.class, 1);
         table.register(595, RouteBlinding.BlindedRoute.class, 1);
         table.register(596, RouteBlinding.BlindedHop.class, 1);

@@ -1,7 +1,5 @@
 package lnhub.actors.wallet;
 
-import java.util.List;
-import java.util.Optional;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
@@ -9,40 +7,9 @@ import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.sweep.Estimates;
 import lnhub.protocol.sweep.SweepRequest;
-import lnhub.protocol.transactions.UnsignedTransaction;
-import lnhub.protocol.units.Bytes;
-import lnhub.protocol.units.ChannelRef;
 
 /** 720 to 749, 840 to 846, 960 to 966 and others: what the owner of the wallet and those who ask it tell each other. */
 public final class WalletRegistrations {
-    private record NewAddressV1() {
-        WalletRequest.NewAddress now() {
-            return new WalletRequest.NewAddress(false);
-        }
-    }
-
-    private record SendV1(Bytes scriptPubkey, long amountSat, int feeratePerKw) {
-        WalletRequest.Send now() {
-            return new WalletRequest.Send(Wallet.UNNAMED, scriptPubkey, amountSat, feeratePerKw);
-        }
-    }
-
-    private record SignFeeInputsV1(Bytes transaction) {
-        WalletRequest.SignFeeInputs now() {
-            return new WalletRequest.SignFeeInputs(transaction, Optional.empty());
-        }
-    }
-
-    /** Before transactions of version 3. */
-    private record ChannelSweepsV1(ChannelRef channel, int height, Estimates estimates, Bytes script,
-            boolean needsUtxos, long admittedWeight, List<SweepRequest> requests,
-            List<ChannelSweeps.Attempt> attempts) {
-        ChannelSweeps now() {
-            return new ChannelSweeps(channel, height, estimates, script, needsUtxos,
-                    UnsignedTransaction.DEFAULT_VERSION, admittedWeight, requests, attempts);
-        }
-    }
-
     private WalletRegistrations() {
     }
 
@@ -55,8 +22,7 @@ public final class WalletRegistrations {
     private static void sweeps(KryoRegistry.Builder table) {
         table.register(960, WalletRequest.Sweep.class, 1);
         table.register(961, WalletAnswer.Orders.class, 1);
-        table.register(962, ChannelSweeps.class, 2)
-                .former(ChannelSweeps.class, 1, ChannelSweepsV1.class, ChannelSweepsV1::now);
+        table.message(962, ChannelSweeps.class, 2);
         table.register(963, ChannelSweeps.Attempt.class, 1);
         table.register(964, SweepRequest.class, 1);
         table.register(965, SweepRequest.Parent.class, 1);
@@ -66,18 +32,15 @@ public final class WalletRegistrations {
     private static void requests(KryoRegistry.Builder table) {
         table.register(720, OwnerMessage.Find.class, 1);
         table.register(721, OwnerMessage.Ask.class, 1);
-        table.register(722, WalletRequest.NewAddress.class, 2);
-        table.former(WalletRequest.NewAddress.class, 1, NewAddressV1.class, NewAddressV1::now);
+        table.message(722, WalletRequest.NewAddress.class, 2);
         table.register(1080, WalletRequest.NewTaprootAddress.class, 1);
         table.register(723, WalletRequest.GetBalance.class, 1);
         table.register(724, WalletRequest.GetCoins.class, 1);
         table.register(725, WalletRequest.Fund.class, 1);
         table.register(726, WalletRequest.Release.class, 1);
         table.register(727, WalletRequest.GetUnseen.class, 1);
-        table.register(728, WalletRequest.Send.class, 2);
-        table.former(WalletRequest.Send.class, 1, SendV1.class, SendV1::now);
-        table.register(730, WalletRequest.SignFeeInputs.class, 2);
-        table.former(WalletRequest.SignFeeInputs.class, 1, SignFeeInputsV1.class, SignFeeInputsV1::now);
+        table.message(728, WalletRequest.Send.class, 2);
+        table.message(730, WalletRequest.SignFeeInputs.class, 2);
         table.register(857, WalletRequest.GetSent.class, 1);
         table.register(893, WalletRequest.FundFrom.class, 1);
         table.register(894, WalletRequest.SendFrom.class, 1);

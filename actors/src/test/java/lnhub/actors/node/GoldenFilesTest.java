@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,12 +20,16 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import lnhub.actors.backup.SavedChannel;
+import lnhub.actors.gossip.SharedGossip;
 import lnhub.actors.invoice.HtlcKey;
 import lnhub.actors.invoice.InvoiceEvent;
+import lnhub.actors.invoice.InvoiceView;
 import lnhub.actors.invoice.StoredInvoice;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.payment.PaymentFailure;
 import lnhub.actors.payment.PaymentOrder;
+import lnhub.actors.payment.PaymentView;
 import lnhub.actors.peer.PeerEntity;
 import lnhub.actors.peer.PeerEvent;
 import lnhub.actors.peer.PeerState;
@@ -37,6 +42,9 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.NodeAnnouncement;
+import lnhub.routing.fees.FeeDecision;
+import lnhub.routing.fees.Rebalance;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +58,9 @@ class GoldenFilesTest extends GoldenFilesContract {
     private static final KryoRegistry REGISTRY = NodeRegistry.create();
     private static final ActorSystem<Void> SYSTEM = ActorSystem.create(Behaviors.empty(), "golden");
     private static final Set<Class<?>> PROTOCOL = types(KryoRegistry.builder().with(Registrations::protocol).build());
+    private static final List<Class<?>> IN_TABLES_AND_BACKUPS = List.of(SavedChannel.class, PaymentView.class,
+            InvoiceView.class, lnhub.routing.fees.PeerState.class, FeeDecision.class, Rebalance.class,
+            NodeAnnouncement.class, SharedGossip.Funded.class);
 
     GoldenFilesTest() {
         super(golden(FOLDER));
@@ -93,6 +104,14 @@ class GoldenFilesTest extends GoldenFilesContract {
         assertThat(stored()).contains(PeerEvent.Reached.class, PeerState.class, PeerCommand.Address.class,
                 InvoiceEvent.HtlcRefused.class, HtlcKey.class, StoredInvoice.class, PaymentFailure.class,
                 PaymentOrder.Limits.class, RoutingHint.Hop.class, Event.Recorded.class, Event.FundingSpent.class);
+    }
+
+    @Test
+    void everyVersionOfAStoredClassIsRead() throws Exception {
+        Set<Class<?>> stored = new HashSet<>(stored());
+        stored.addAll(StoredTypes.inside(REGISTRY, IN_TABLES_AND_BACKUPS));
+        assertThat(stored).as("only what is never stored may be registered as a message")
+                .allMatch(type -> REGISTRY.oldestVersion(REGISTRY.entry(type)) <= 1);
     }
 
     @Tag("proof")

@@ -43,6 +43,13 @@ final class StoredTypes {
         return types.found;
     }
 
+    /** These records, and whatever is inside of them. */
+    static Set<Class<?>> inside(KryoRegistry registry, List<Class<?>> records) {
+        StoredTypes types = new StoredTypes(registry);
+        records.forEach(types::add);
+        return types.found;
+    }
+
     /** The event-sourced entities among the classes that were compiled together with {@code sibling}. */
     static List<Class<?>> entities(Class<?> sibling) throws IOException, URISyntaxException, ClassNotFoundException {
         Path classes = Path.of(sibling.getProtectionDomain().getCodeSource().getLocation().toURI());

@@ -2,9 +2,6 @@ package lnhub.actors.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,15 +53,6 @@ class PaymentRegistrationsTest {
                 new InvoiceAnswer.Refused(new InvoiceView(invoice, 3, InvoiceStatus.CANCELED, 0, Optional.empty())),
                 new InvoiceCommand.Receive(Fixtures.channel(1), Fixtures.delivery(invoice, 7, 5), 800_000))
                 .forEach(PaymentRegistrationsTest::survives);
-    }
-
-    /** An older process tells only of blocks that may have come: no payment that waits is given back for them. */
-    @Test
-    void anOlderProcessKnowsNoTip() throws Exception {
-        List<String> samples = Files.readAllLines(Path.of("src/test/resources/golden/516-Receive-v1-1.txt")).stream()
-                .filter(line -> line.startsWith("bytes: ")).map(line -> line.substring("bytes: ".length())).toList();
-        assertThat(samples).isNotEmpty().allSatisfy(bytes -> assertThat(CODEC.decode(HexFormat.of().parseHex(bytes)))
-                .isInstanceOfSatisfying(InvoiceCommand.Receive.class, old -> assertThat(old.tip()).isZero()));
     }
 
     @Test

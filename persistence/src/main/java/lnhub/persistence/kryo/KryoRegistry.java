@@ -87,6 +87,11 @@ public final class KryoRegistry {
         return forms.get(entry.type()) instanceof RecordForm<?> composed ? composed.written() : entry.version();
     }
 
+    /** The oldest version that is read; 0 for values and enums. */
+    public int oldestVersion(Entry entry) {
+        return forms.get(entry.type()) instanceof RecordForm<?> composed ? composed.oldestVersion() : 0;
+    }
+
     /** All that may be written now, a line for each class: its number, and its version or its constants' numbers. */
     public List<String> written() {
         return entries.stream().flatMap(entry -> switch (forms.get(entry.type())) {
@@ -172,6 +177,11 @@ public final class KryoRegistry {
         /** A record in its current version, 1 to 255. */
         public Builder register(int id, Class<?> type, int version) {
             return put(id, type, new RecordForm<>(id, type, version));
+        }
+
+        /** The same for one that is never stored: its only former version is one that the previous release sends. */
+        public Builder message(int id, Class<?> type, int version) {
+            return put(id, type, new RecordForm<>(id, type, version).neverStored());
         }
 
         /**

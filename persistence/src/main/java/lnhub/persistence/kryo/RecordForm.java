@@ -20,6 +20,7 @@ final class RecordForm<T> extends Serializer<T> implements Form<T> {
     private final int version;
     private final Former[] formers;
     private RecordLayout layout;
+    private boolean isMessage;
     private Since since = Since.ALWAYS;
     /** To the shape of the version before; empty when the release before does not have the class. */
     private Optional<Function<Object, ?>> downcast = Optional.empty();
@@ -49,9 +50,21 @@ final class RecordForm<T> extends Serializer<T> implements Form<T> {
         formers[formerVersion] = new Former(new RecordLayout(shape, known), upcast);
     }
 
-    /** A journal is never converted, so every version that was ever written stays readable. */
+    RecordForm<T> neverStored() {
+        isMessage = true;
+        return this;
+    }
+
+    /**
+     * A journal is never converted, so every version that was ever stored stays readable. Of a message only those are
+     * read that the previous release sends.
+     */
+    int oldestVersion() {
+        return !isMessage ? 1 : downcast.isPresent() ? version - 1 : version;
+    }
+
     void requireEveryFormer() {
-        for (int former = 1; former < version; former++) {
+        for (int former = oldestVersion(); former < version; former++) {
             if (formers[former] == null) {
                 throw new IllegalArgumentException(type.getName() + " has version " + version
                         + " but nothing says how to read version " + former);
@@ -109,6 +122,10 @@ final class RecordForm<T> extends Serializer<T> implements Form<T> {
             throw new StoredFormatException(type.getName() + " is stored in version 0, which never existed");
         }
         Former former = formers[stored];
+        if (former == null) {
+            throw new StoredFormatException(type.getName() + " has come in version " + stored
+                    + ", which neither this release nor the previous one sends");
+        }
         return type.cast(former.upcast.apply(former.layout.read(kryo, input)));
     }
 

@@ -108,12 +108,12 @@ public final class GoldenFiles {
     }
 
     /**
-     * Every version of every kept class from 1 to today has its file, and every file its class. A class that is kept
+     * Every version that is read of every kept class has its file, and every file its class. A class that is kept
      * no longer, because nothing stored today contains it, keeps its files: what was stored then may.
      */
     public void requireComplete() throws IOException {
         List<String> found = files().stream().map(file -> file.getFileName().toString()).toList();
-        String today = "golden files; -Dgolden.write=true writes the missing ones, none may ever go";
+        String today = "golden files; -Dgolden.write=true writes the missing ones, and those of stored classes stay";
         for (KryoRegistry.Entry entry : kept) {
             assertThat(found).as(today).contains(file(entry).getFileName().toString());
             for (String name : names(List.of(entry))) {
@@ -132,7 +132,7 @@ public final class GoldenFiles {
     private List<String> names(Collection<KryoRegistry.Entry> entries) {
         List<String> names = new ArrayList<>();
         for (KryoRegistry.Entry entry : entries) {
-            for (int version = Math.min(1, entry.version()); version <= entry.version(); version++) {
+            for (int version = registry.oldestVersion(entry); version <= entry.version(); version++) {
                 names.add(name(entry, version));
             }
         }

@@ -67,6 +67,17 @@ class KryoRegistryTest {
     }
 
     @Test
+    void aMessageNeedsOnlyTheVersionThatThePreviousReleaseSends() {
+        KryoCodec codec = new KryoCodec(KryoRegistry.builder().message(700, Fee.class, 3).build());
+        assertThatThrownBy(() -> codec.decode(writtenThen(FeeV1.class, 1, new FeeV1(1))))
+                .isInstanceOf(StoredFormatException.class).hasMessageContaining("has come in version 1");
+
+        KryoRegistry.Builder changed = KryoRegistry.builder().message(700, Fee.class, 3)
+                .since(2, Fee.class, _ -> new FeeV1(1));
+        assertThatThrownBy(changed::build).hasMessageContaining("nothing says how to read version 2");
+    }
+
+    @Test
     void whatCannotBeStoredIsRefusedAtStartUp() {
         assertThatThrownBy(() -> KryoRegistry.builder().register(700, Holder.class, 1).build())
                 .hasMessageContaining("Holder.fee needs").hasMessageContaining("is not registered");
