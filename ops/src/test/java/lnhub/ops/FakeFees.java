@@ -23,7 +23,7 @@ import lnhub.routing.forward.RelayPolicy;
 record FakeFees(FakeNode node) implements FeeApi {
     private static final ChannelRef REF = new ChannelRef(FakeNode.HASH);
     private static final RelayPolicy RAISED = new RelayPolicy(1_000, 520, 80, 1, 250_000_000, new InboundFee(0, -120));
-    private static final Flow FLOW = new Flow(10_000_000, 110_000_000, 44_000, 0);
+    private static final Flow FLOW = new Flow(10_000_000, 110_000_000, 44_000);
     private static final Decided DECIDED = new Decided(FakeNode.TIME, true, new FeeDecision(REF, FakeNode.PEER,
             List.of(Rule.SCARCE, Rule.VALVE), new Inputs(1_000_000_000, 200_000_000, FLOW, FLOW, 300, 250), 400, 120,
             new RelayPolicy(1_000, 400, 80, 1, 1_000_000_000), RAISED),

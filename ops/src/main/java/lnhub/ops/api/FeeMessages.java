@@ -105,8 +105,8 @@ final class FeeMessages {
     }
 
     private static FeeFlow flow(Flow flow) {
-        return FeeFlow.newBuilder().setInMsat(flow.inMsat()).setOutMsat(flow.outMsat()).setFeeMsat(flow.feesMsat())
-                .setRefusedMsat(flow.refusedMsat()).build();
+        return FeeFlow.newBuilder().setInMsat(flow.inMsat()).setOutMsat(flow.outMsat())
+                .setFeeMsat(flow.feesMsat()).build();
     }
 
     private static FeeRebalance rebalance(FeeApi.Rebalanced done) {

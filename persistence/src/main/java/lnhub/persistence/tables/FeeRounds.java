@@ -3,7 +3,6 @@ package lnhub.persistence.tables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import javax.sql.DataSource;
 import lnhub.protocol.crypto.PublicKey;
@@ -49,11 +48,6 @@ public final class FeeRounds {
                 row -> new Peer(PublicKey.wrap(row.getBytes(1)), row.getBytes(2)));
     }
 
-    /** Processes of cluster version 1 update these rows too, in this order. */
-    private static List<Peer> inLockOrder(List<Peer> peers) {
-        return peers.stream().sorted(Comparator.comparing(Peer::id)).toList();
-    }
-
     /** @return false, with nothing stored, if another round or a policy has been stored since it read */
     public boolean store(Round round, List<ChannelPolicies.Policy> policies) throws SQLException {
         return Sql.transaction(dataSource, connection -> {
@@ -62,7 +56,7 @@ public final class FeeRounds {
                 return false;
             }
             ChannelPolicies.put(connection, policies);
-            Sql.batch(connection, Dialect.of(connection).put(PEERS), inLockOrder(round.peers),
+            Sql.batch(connection, Dialect.of(connection).put(PEERS), round.peers,
                     peer -> List.of(peer.id.unsafeArray(), round.atMs, peer.record));
             FeeHistory.add(connection, round.entries);
             for (String table : List.of("fee_peer", "fee_decision", "fee_sample", "fee_rebalance")) {

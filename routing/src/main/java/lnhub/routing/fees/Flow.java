@@ -2,13 +2,9 @@ package lnhub.routing.fees;
 
 import java.time.Duration;
 
-/**
- * A moving average of {@link Traffic}, in millisatoshi a day. What happened longer ago counts exponentially less.
- *
- * @param refusedMsat part of the stored form; 0 except in what an older release has stored
- */
-public record Flow(long inMsat, long outMsat, long feesMsat, long refusedMsat) {
-    static final Flow NONE = new Flow(0, 0, 0, 0);
+/** A moving average of {@link Traffic}, in millisatoshi a day. What happened longer ago counts exponentially less. */
+public record Flow(long inMsat, long outMsat, long feesMsat) {
+    static final Flow NONE = new Flow(0, 0, 0);
     static final long DAY_MS = Duration.ofDays(1).toMillis();
 
     /** @param memoryDays after which traffic counts 1/e as much */
@@ -16,7 +12,7 @@ public record Flow(long inMsat, long outMsat, long feesMsat, long refusedMsat) {
         double kept = StrictMath.exp(-elapsedMs / (memoryDays * DAY_MS));
         return new Flow((long) (inMsat * kept + traffic.inMsat() / memoryDays),
                 (long) (outMsat * kept + traffic.outMsat() / memoryDays),
-                (long) (feesMsat * kept + traffic.feesMsat() / memoryDays), 0);
+                (long) (feesMsat * kept + traffic.feesMsat() / memoryDays));
     }
 
     /** How fast the balance falls. */

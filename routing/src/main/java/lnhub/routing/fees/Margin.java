@@ -1,21 +1,13 @@
 package lnhub.routing.fees;
 
-import java.util.Optional;
-
 /**
  * The part of a peer's fee that does not depend on the balance. It starts from a price that is known, and falls while
  * nothing sells.
  *
- * <p>The stored form is that of cluster version 1, which tried margins. Only {@code ppm} and {@code news} are still
- * written; the other components are those of a peer without a trial.
- *
- * @param triedFromPpm the margin before a trial that an older release has left running
- * @param news {@link Rule#START} until a margin has been announced
+ * @param isInForce whether it has been announced
  */
-public record Margin(long ppm, Optional<Long> triedFromPpm, boolean upwards, long earnedBeforeMsat, long earnedMsat,
-        long forwards, Optional<Rule> news) {
-    /** Its rate is for cluster version 1 alone, which would announce it. */
-    static final Margin NONE = new Margin(400, Optional.empty(), true, 0, 0, 0, Optional.of(Rule.START));
+public record Margin(long ppm, boolean isInForce) {
+    static final Margin NONE = new Margin(400, false);
 
     private static final long IDLE_MS = 7 * Flow.DAY_MS;
     private static final double KEPT_WHEN_IDLE = 0.8;
@@ -23,16 +15,7 @@ public record Margin(long ppm, Optional<Long> triedFromPpm, boolean upwards, lon
     private static final double LEAST_IDLE_SHARE = 0.25;
 
     static Margin of(long ppm) {
-        return new Margin(ppm, Optional.empty(), true, 0, 0, 0, Optional.empty());
-    }
-
-    boolean isInForce() {
-        return news.filter(Rule.START::equals).isEmpty();
-    }
-
-    /** Nobody would judge a running trial, so it is taken back. */
-    Margin withoutTrial() {
-        return isInForce() ? of(triedFromPpm.orElse(ppm)) : NONE;
+        return new Margin(ppm, true);
     }
 
     /** @return a lower margin if the fee has stood for a week and the balance does not sell; else the same */

@@ -17,7 +17,7 @@ public record PeerState(Flow present, Flow lasting, Margin margin, long premiumP
 
     PeerState after(long elapsedMs, Traffic traffic) {
         return new PeerState(present.after(elapsedMs, traffic, PRESENT_DAYS),
-                lasting.after(elapsedMs, traffic, LASTING_DAYS), margin.withoutTrial(), premiumPpm,
+                lasting.after(elapsedMs, traffic, LASTING_DAYS), margin, premiumPpm,
                 sold || traffic.forwards() > 0, decidedMs, emergencyMs, rebalancedMs);
     }
 

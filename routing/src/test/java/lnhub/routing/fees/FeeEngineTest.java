@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -193,31 +191,6 @@ class FeeEngineTest {
         after(12);
 
         assertThat(peer.ppm()).isOne();
-    }
-
-    /** The older release has announced 600 ppm, and has counted refusals that would make the balance scarce. */
-    @ParameterizedTest
-    @CsvSource({"400, TRIAL, 400", "400, , 400", ", TRIAL_KEPT, 600", ", , 600"})
-    void aStateOfClusterVersion1LosesItsTrialAndItsRefusals(Long triedFrom, Rule news, long ppm) {
-        Flow flow = new Flow(0, 20 * PERCENT, 0, 20 * PERCENT);
-        state = new FeeEngine.State(nowMs, Map.of(peer.signals().peer(), new PeerState(flow, flow, new Margin(600,
-                Optional.ofNullable(triedFrom), false, 1, 2, 3, Optional.ofNullable(news)), 0, true, nowMs, 0, 0)));
-        peer.control = Control.ENGINE;
-        peer.policy = fee(600);
-
-        after(12);
-
-        assertThat(peer.policy).isEqualTo(fee(ppm));
-        assertThat(state.peers().get(peer.signals().peer()).margin()).isEqualTo(Margin.of(ppm));
-    }
-
-    @Test
-    void aPeerWithoutAMarginIsStoredAsClusterVersion1WouldStartIt() {
-        peer.control = Control.PINNED;
-        after(0);
-
-        assertThat(state.peers().get(peer.signals().peer()).margin())
-                .isEqualTo(new Margin(400, Optional.empty(), true, 0, 0, 0, Optional.of(Rule.START)));
     }
 
     @ParameterizedTest
