@@ -25,7 +25,7 @@ final class Dialler {
     /** The same through Tor. Two dials that both succeed end the first connection, and its HTLCs wait. */
     private static final Duration ANSWER_BY_PROXY_WITHIN = Duration.ofSeconds(15);
     /** How often it is looked whether a connection over which init is awaited is still there. */
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
     /** Whoever ends a connection wants it to be gone for a moment; but channels earn nothing meanwhile. */
     static final Duration AFTER_DISCONNECT = Duration.ofMinutes(1);
     private static final String TIMER = "reconnect";
@@ -119,7 +119,8 @@ final class Dialler {
             timers.startSingleTimer(TIMER, new PeerCommand.Reconnect(), LOOK_AGAIN);
             return;
         }
-        if (answered.isPresent()) {
+        boolean hungUp = answered.isPresent();
+        if (hungUp) {
             answered = Optional.empty();
             refuse(connect -> !underWay.contains(connect.address()), "the connection ended before init was exchanged");
         }
@@ -131,7 +132,10 @@ final class Dialler {
         urgent = state.channels().keySet().stream().anyMatch(services.needsPeer());
         List<PeerCommand.Address> known = addresses(state).stream()
                 .filter(address -> !isProxied(address) || !underWay.contains(address)).toList();
-        if (known.isEmpty() || awaited.isPresent() && !othersLeft) {
+        if (hungUp) {
+            // lnd and LDK hang up until they notice that their connection to a dead process is gone.
+            lost();
+        } else if (known.isEmpty() || awaited.isPresent() && !othersLeft) {
             // Where it is gossip may still tell.
             awaited = Optional.empty();
             lost();

@@ -162,6 +162,18 @@ class DiallerTest {
         assertThat(all).extracting(Away::longestPause).allSatisfy(pause -> assertThat(pause).isLessThan(MOST));
     }
 
+    /** After a failover its channels rest meanwhile. */
+    @Test
+    void aPeerThatHangsUpBeforeInitIsDialledAgainSoonAndThenLessOften() {
+        Away hangingUp = new Away(Optional.of(TestConnection.of(PEER, HERE.port(), false, 0)));
+
+        pass(List.of(hangingUp));
+
+        List<Instant> dialled = hangingUp.dialled;
+        assertThat(Duration.between(dialled.get(0), dialled.get(1))).isLessThanOrEqualTo(Duration.ofSeconds(2));
+        assertThat(Duration.between(dialled.get(5), dialled.get(6))).isGreaterThan(Pauses.SHORT.dividedBy(2));
+    }
+
     @Test
     void aPeerThatStaysAwayIsDialledEveryFewMinutesUnlessAnHtlcWaitsForIt() {
         Away idle = new Away(Optional.empty());
