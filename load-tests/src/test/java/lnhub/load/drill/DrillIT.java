@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(1_800)
 @Isolated("a process that starves beside another test is taken for dead")
 class DrillIT {
-    private static final String LATEST_RELEASE = "4c82e699";
+    private static final String LATEST_RELEASE = "0c7e4c73";
     private static final long SEED = Long.getLong("proof.seed", System.nanoTime());
     /** 15 s without a database, up to 30 s until a connection finds that a channel does not know it, and some more. */
     private static final double BACK_WITHIN_MS = 60_000;
