@@ -3,19 +3,13 @@ package lnhub.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import lnhub.actors.peer.ZeroFeeOpenings;
 import lnhub.node.sandbox.processes.BitcoindBinary;
-import lnhub.node.sandbox.processes.FreePort;
-import lnhub.ops.command.NodeClient;
-import lnhub.ops.hubrpc.CommitVersionRequest;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
@@ -136,39 +130,6 @@ class ZeroFeeIT {
         network.mine(1);
         alice.ask("openchannel --sat_per_vbyte 2 --fundmax --channel_type zero-fee " + bob.node().nodeId());
         assertThat(pendingTypes()).containsExactly(ZERO_FEE, ZERO_FEE, ZERO_FEE);
-    }
-
-    @Test
-    void neitherTheFeatureNorTheFormatAppearsBeforeTheVersionIsCommitted() throws Exception {
-        try (EmbeddedPostgres postgres = DurablePostgres.start(folder.resolve("postgres"))) {
-            String cluster = ON + "cluster { enabled = true, port = " + FreePort.find() + " }\n"
-                    + DurablePostgres.journal(postgres);
-            network.stop(start("alice", cluster).node());
-            try (Connection connection = postgres.getPostgresDatabase().getConnection();
-                    Statement statement = connection.createStatement()) {
-                statement.execute("UPDATE hub_cluster SET version = 1");
-            }
-            startFunded(cluster);
-            assertThat(alice.ask("getinfo").path("features").has(FEATURE)).isFalse();
-            assertThat(bob.ask("listpeers").at("/peers/0/features").has(FEATURE)).isFalse();
-            assertThat(refusal(alice, bob, "--channel_type zero-fee ")).contains("commit-version");
-            alice.ask(open(bob, ""));
-            bob.ask(open(alice, ""));
-            assertThat(pendingTypes()).containsExactly("ANCHORS", "ANCHORS");
-
-            try (NodeClient client = alice.node().client()) {
-                client.hub().commitVersion(CommitVersionRequest.getDefaultInstance());
-            }
-            assertThat(alice.ask("getinfo").path("features").has(FEATURE)).isTrue();
-            assertThat(refusal(alice, bob, "--channel_type zero-fee ")).contains("connect again");
-            network.stop(bob.node());
-            bob = start("bob", ON);
-            connect();
-            awaitWallet(bob);
-            alice.ask(open(bob, ""));
-            assertThat(pendingTypes()).containsExactlyInAnyOrder("ANCHORS", "ANCHORS", ZERO_FEE);
-            network.stop(alice.node());
-        }
     }
 
     private Cli start(String alias, String settings) {

@@ -31,7 +31,7 @@ public interface WalletApi {
     /** One of them. Refuses with NOT_FOUND if the wallet has none with that id. */
     CompletionStage<Transaction> find(Bytes32 txid);
 
-    /** A P2WPKH address until the upgrade is committed, as the release before would not see the UTXO. */
+    /** A new address of the wallet for a taproot output (BIP 86). */
     CompletionStage<String> newTaprootAddress();
 
     /** The latest that the API has handed out, and each that has a UTXO. */

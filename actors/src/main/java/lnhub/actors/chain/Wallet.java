@@ -30,7 +30,7 @@ public interface Wallet extends AutoCloseable {
     /** A fresh address to be paid at; never one that was handed out before. */
     CompletionStage<String> newAddress();
 
-    /** The same for a taproot output (BIP 86). Not before cluster version 2. */
+    /** The same for a taproot output (BIP 86). */
     CompletionStage<String> newTaprootAddress();
 
     /**

@@ -26,7 +26,6 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.wakeup.WakingOrder;
-import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Command;
@@ -43,7 +42,6 @@ import lnhub.protocol.channel.fsm.Barrier;
 import lnhub.protocol.channel.fsm.Channel;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.CommitmentSigned;
-import lnhub.protocol.wire.Features;
 
 /**
  * One channel. The journal's primary key makes it the only writer of its events: when an append fails the entity says
@@ -259,12 +257,6 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     private Effect<Event.Recorded, ChannelState> use(ChannelState state, ChannelCommand.PeerConnected connected) {
         peer.connection().filter(old -> !old.equals(connected.connection())).ifPresent(context::unwatch);
         peer.connected(connected.connection());
-        // Only a process that knows of the commit offers these, and this one may not have heard yet.
-        Features negotiated = connected.features().others();
-        if (negotiated.supports(Features.SIMPLE_CLOSE) || negotiated.supports(Features.ZERO_FEE_COMMITMENTS)
-                || negotiated.supports(Features.QUIESCE) || negotiated.supports(Features.SPLICE)) {
-            AkkaKryoSerializer.registry(context.getSystem()).clusterVersion().committed(2);
-        }
         return decide(state, new Command.Connected(connected.features()));
     }
 
@@ -296,7 +288,6 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         return switch (hasWritten ? decision : Barrier.afterRecovery(state, decision)) {
             case Decision.Recorded ours when Reflection.isAcceptedBy(state, ours, services) ->
                 decide(state, Reflection.REFUSAL);
-            case Decision.Recorded recorded when isUnknownToLastRelease(recorded) -> Effect().none();
             case Decision.Recorded recorded when Channel.mayWaitForSignature(state, command, recorded) ->
                 heard(() -> unwritten = Optional.of(new Steps(List.of(step(state, command, recorded)))));
             case Decision.Recorded recorded -> write(state, new Steps(List.of(step(state, command, recorded))));
@@ -314,12 +305,6 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
                 yield Effect().none();
             }
         };
-    }
-
-    /** Until the upgrade is committed, a late alias is ignored as the release before ignores it. */
-    private boolean isUnknownToLastRelease(Decision.Recorded decision) {
-        return decision.events().getLast() instanceof Event.AliasReceived
-                && !AkkaKryoSerializer.registry(context.getSystem()).clusterVersion().allows(2);
     }
 
     private ChannelRecords.Step step(ChannelState before, Command cause, Decision.Recorded decision) {

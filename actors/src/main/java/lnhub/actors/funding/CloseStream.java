@@ -42,7 +42,6 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.wire.Features;
 
 /**
  * Closes one channel, replaces its close, or joins in when it is being closed already, and tells how that goes on until
@@ -181,12 +180,12 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         if (request.noWait()) {
             feed.next(new CloseUpdate.Begun(Balances.of((Live) channel.state()).htlcs().size()));
         }
-        if (isReplacement(services, request, now)) {
+        if (isReplacement(request, now)) {
             replaced = ClosingTransactions.known(now);
         } else {
             pending(ClosingTransactions.known(now));
         }
-        asked = !(now instanceof Live live) || isWanted(request, live) || isReplacement(services, request, now)
+        asked = !(now instanceof Live live) || isWanted(request, live) || isReplacement(request, now)
                 || hasOtherLimit(request, live) && mayChangeLimit(live);
         if (isUntouched(now)) {
             timers.startSingleTimer(new TooLate(), BEGUN_WITHIN);
@@ -212,7 +211,7 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         if (!(state instanceof Live live)) {
             return false;
         }
-        if (isReplacement(services, request, live)) {
+        if (isReplacement(request, live)) {
             return !answered && !request.feeratePerKw().equals(live.funded().chosenClosingPerKw());
         }
         boolean open = live instanceof Normal || live instanceof AwaitingReady;
@@ -239,11 +238,10 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         };
     }
 
-    /** Only the channel knows whether its peer has option_simple_close too. */
-    private static boolean isReplacement(ApiServices services, CloseChannel request, ChannelState state) {
+    /** Only the channel knows whether its peer has option_simple_close. */
+    private static boolean isReplacement(CloseChannel request, ChannelState state) {
         return !request.force() && request.feeratePerKw().isPresent()
-                && (state instanceof Closing || state instanceof NegotiatingClose)
-                && services.facts().features().supports(Features.SIMPLE_CLOSE);
+                && (state instanceof Closing || state instanceof NegotiatingClose);
     }
 
     private static boolean hasOtherLimit(CloseChannel request, Live state) {
@@ -267,7 +265,7 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         }
         boolean tooLate = hasOtherLimit(request, state) && !mayChangeLimit(state);
         if ((request.feeratePerKw().isPresent() || tooLate) && !isWanted(request, state)
-                && !isReplacement(services, request, state)) {
+                && !isReplacement(request, state)) {
             throw Refusals.precondition("the channel is being closed already, and its fee can be raised only by naming "
                     + "a fee rate for a cooperative close with option_simple_close that has no HTLCs left and is not "
                     + "confirmed: leave rate and limit out to hear how the closing goes on");

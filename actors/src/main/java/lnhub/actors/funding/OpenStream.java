@@ -23,7 +23,6 @@ import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.ChosenFeerate;
 import lnhub.actors.services.Refusals;
 import lnhub.actors.services.UpdateStream;
-import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Command;
@@ -31,7 +30,6 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.limits.ChannelPolicy;
-import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
@@ -156,23 +154,11 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
         ChosenFeerate.check(request.feeratePerKw(), services.chain().view());
         Refusals.check(request.remoteCsvDelay().isEmpty(), "the delay asked of the peer cannot be chosen for one "
                 + "channel: the node asks for " + policy.toSelfDelay() + " blocks");
-        if (request.format().equals(Optional.of(CommitmentFormat.ZERO_FEE)) && !isUpgraded(services)) {
-            throw Refusals.precondition("zero-fee commitments wait for the end of the upgrade: see hub cluster"
-                    + " commit-version");
-        }
-        if ((request.scidAlias() || request.zeroConf()) && !isUpgraded(services)) {
-            throw Refusals.precondition("scid_alias and zero_conf wait for the end of the upgrade: see hub cluster"
-                    + " commit-version");
-        }
         request.closeAddress().ifPresent(address -> {
             Bytes script = Refusals.read("close address", address, services.chain().wallet()::scriptOf);
             Refusals.check(ShutdownScript.isAcceptable(script, true),
                     "a channel can be closed to a segwit address only (BOLT 2, shutdown)");
         });
-    }
-
-    private static boolean isUpgraded(ApiServices services) {
-        return AkkaKryoSerializer.registry(services.system()).clusterVersion().allows(2);
     }
 
     @Override

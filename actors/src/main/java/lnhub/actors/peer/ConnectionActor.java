@@ -26,10 +26,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReestablish;
-import lnhub.protocol.wire.ClosingComplete;
-import lnhub.protocol.wire.ClosingSig;
 import lnhub.protocol.wire.ErrorMessage;
-import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.GossipMessage;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.Message;
@@ -39,7 +36,6 @@ import lnhub.protocol.wire.PeerStorage;
 import lnhub.protocol.wire.PeerStorageRetrieval;
 import lnhub.protocol.wire.Ping;
 import lnhub.protocol.wire.Pong;
-import lnhub.protocol.wire.SpliceMessage;
 import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.UnknownMessage;
 import lnhub.protocol.wire.Warning;
@@ -222,15 +218,6 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             }
             case GossipMessage gossip -> services.gossip().tell(
                     new GossipCommand.FromPeer(getContext().getSelf(), peer.nodeId(), gossip));
-            // Before the commit no other process could read them: they are what unknown types are (BOLT 1).
-            case ClosingComplete _ when !services.features().supports(Features.SIMPLE_CLOSE) ->
-                    refuse("closing_complete without option_simple_close");
-            case ClosingSig _ when !services.features().supports(Features.SIMPLE_CLOSE) -> { }
-            case SpliceMessage splice when !services.features().supports(Features.SPLICE) -> {
-                if (splice.type() % 2 == 0) {
-                    refuse("a message of type " + splice.type() + " without option_splice");
-                }
-            }
             case ChannelMessage channel -> forChannels(channel, kilobytes);
             case OnionMessage relayed -> { }
             case PeerStorage blob -> services.storage().ifPresent(storage -> storage.received(peer, blob));

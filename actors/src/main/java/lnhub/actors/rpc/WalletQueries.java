@@ -14,7 +14,6 @@ import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
 import lnhub.actors.services.Refusals;
 import lnhub.actors.services.SpendingCost;
-import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.persistence.tables.WalletTransactions.Row;
 import lnhub.protocol.claims.ChainTransaction;
@@ -124,9 +123,7 @@ final class WalletQueries implements WalletApi {
 
     @Override
     public CompletionStage<String> newTaprootAddress() {
-        Wallet wallet = services.chain().wallet();
-        return listed(AkkaKryoSerializer.registry(services.system()).clusterVersion().allows(2)
-                ? wallet.newTaprootAddress() : wallet.newAddress(), services);
+        return listed(services.chain().wallet().newTaprootAddress(), services);
     }
 
     /** An address is handed out also if the list cannot be written: the wallet has stored it. */

@@ -37,7 +37,6 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelReestablish;
-import lnhub.protocol.wire.ClosingComplete;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.Init;
 import lnhub.protocol.wire.Message;
@@ -151,18 +150,6 @@ class ConnectionActorTest {
         connection.tell(new ConnectionCommand.Closed("the peer has hung up"));
         peer.fishForMessage(Duration.ofSeconds(5), told -> told instanceof PeerCommand.Unrouted
                 ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore());
-    }
-
-    @Test
-    void messagesOfSimpleCloseReachNoChannelUnlessOurInitHasOfferedIt() throws Exception {
-        attach();
-        ClosingComplete proposal = new ClosingComplete(CHANNEL_ID, Bytes.EMPTY, Bytes.EMPTY, 1, 0, TlvStream.EMPTY);
-        connection.tell(new ConnectionCommand.Received(proposal.answer(TlvStream.EMPTY), 0));
-        hear(1);
-        assertThat(heard().message()).isEqualTo(SOMETHING);
-        connection.tell(new ConnectionCommand.Received(proposal, 0));
-        assertThat(next()).isInstanceOf(Warning.class);
-        assertThat(next()).asString().startsWith("closed: closing_complete without option_simple_close");
     }
 
     @Test

@@ -34,7 +34,7 @@ class ZeroFeeOpeningsTest extends PeerFixture {
     private static final long RESERVE_SAT = 500;
     private static final long FUNDING_SAT = 1_000;
 
-    /** Ours is "late" when the upgrade was committed after the peer connected. Without a balance the wallet fails. */
+    /** Ours is "late" when the setting is off in the connection's process. Without a balance the wallet fails. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         # ours | theirs | demanded | confirmed | PSBT | outcome
