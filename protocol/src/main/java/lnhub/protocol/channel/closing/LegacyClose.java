@@ -32,6 +32,8 @@ import lnhub.protocol.wire.Warning;
 public record LegacyClose(Funded funded) {
     /** 600 satoshi per virtual byte. What a peer demands beyond serves nobody but miners, of whom it may be one. */
     private static final int HIGHEST_FEERATE_PER_KW = 150_000;
+    /** Without a limit from the operator we pay at most this multiple of our own rate, as lnd does. */
+    private static final int DEFAULT_LIMIT_FACTOR = 3;
     /** A legacy close cannot be replaced by one that pays more: as funder we want it confirmed within a day. */
     private static final int BLOCKS_PER_DAY = 144;
     /** By this part of a chosen fee we come down: each answer has to move, and for so little no child is made. */
@@ -53,6 +55,27 @@ public record LegacyClose(Funded funded) {
      */
     public Decision begin(Link link, Context context) {
         return offer(link.closingFees().stillWantedSat(context.blockHeight()), highestSat(context), link, context);
+    }
+
+    /** The peer warns of our last proposal. */
+    public Decision warned(String text, Link link, Context context) {
+        ClosingFees fees = link.closingFees().refused(text, context.blockHeight());
+        Decision offered = begin(link.with(fees), context);
+        return funded.params().funder() ? reportLimit(offered, fees.stillWantedSat(context.blockHeight()), context)
+                : offered;
+    }
+
+    /** Tells the operator that the peer wants more than we pay, once we have nothing new to offer. */
+    private Decision reportLimit(Decision decision, long wantedSat, Context context) {
+        long mostSat = highestSat(context);
+        if (decision instanceof Decision.Recorded || wantedSat <= mostSat) {
+            return decision;
+        }
+        String remedy = wantedSat > ceilingSat(context) ? "wait, or close with force"
+                : "to pay that, ask again without a fee rate and with a max_fee_rate of "
+                        + Math.ceilDiv(4 * wantedSat, closing(0, highestDustSat()).weight());
+        return Decision.then(decision, new Effect.Answer(new Effect.Outcome.Refused("the peer wants a closing fee of"
+                + " about " + wantedSat + " sat, and we offer at most " + mostSat + " sat: " + remedy)));
     }
 
     /** No more than this close pays, as long as that is relayed: in a spike a new one would take its place. */
@@ -141,7 +164,7 @@ public record LegacyClose(Funded funded) {
             return agree(closing, message, heard, context);
         }
         return next != fees.sentSat() || fees.isMetBy(fee) ? propose(next, heard, context)
-                : refuse("no closing fee of " + fee + " sat, but " + next, heard);
+                : reportLimit(refuse("no closing fee of " + fee + " sat, but " + next, heard), fee, context);
     }
 
     private Decision refuse(String reason, Link link) {
@@ -238,17 +261,27 @@ public record LegacyClose(Funded funded) {
         return Math.min(feeSat, Math.max(relayingSat(context), feeSat(leastPerKw)));
     }
 
-    /** As funder, the most that we pay: what the operator allows, too. While that is not relayed we wait. */
+    /** As funder, the most that we pay. While that is not relayed we wait. */
     private long highestSat(Context context) {
-        long usualSat = feeSat(Math.max(HIGHEST_FEERATE_PER_KW, context.feeratePerKw()));
-        OptionalInt allowed = funded.highestClosingPerKw();
-        return Math.min(affordableSat(), allowed.isEmpty() ? usualSat
-                : Math.min(usualSat, feeSat(allowed.getAsInt())));
+        int estimatePerKw = Math.max(context.feeratePerKw(), context.mempoolMinimum());
+        OptionalInt limit = funded.highestClosingPerKw();
+        long allowedSat = limit.isPresent() ? feeSat(limit.getAsInt())
+                : DEFAULT_LIMIT_FACTOR * feeSat(Math.max(estimatePerKw, funded.chosenClosingPerKw().orElse(0)));
+        return Math.min(ceilingSat(context), allowedSat);
     }
 
-    /** What the funder can pay so that an output is left. */
+    /** What no limit of the operator's lifts. */
+    private long ceilingSat(Context context) {
+        return Math.min(affordableSat(), feeSat(Math.max(HIGHEST_FEERATE_PER_KW, context.feeratePerKw())));
+    }
+
+    /** What the funder can pay so that an output is left: as funder, our own. */
     private long affordableSat() {
         boolean funder = funded.params().funder();
+        CloseBudget budget = CloseBudget.of(funded, false);
+        if (funder && !budget.isDust()) {
+            return budget.mostSat();
+        }
         return balanceSat(funder) - (balanceSat(!funder) > highestDustSat() ? 0 : highestDustSat() + 1);
     }
 

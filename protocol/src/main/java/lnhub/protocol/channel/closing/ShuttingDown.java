@@ -34,7 +34,7 @@ public final class ShuttingDown {
     }
 
     /** The operator wants to close. Its rate and limit are recorded; the limit may change until a fee is agreed. */
-    public static Decision close(Live state, Command.Close close, Link link) {
+    public static Decision close(Live state, Command.Close close, Link link, Context context) {
         Funded funded = state.funded();
         Optional<String> undeliverable = close.deliveryScript().flatMap(funded::whyNotDeliveredTo);
         if (undeliverable.isPresent()) {
@@ -54,8 +54,21 @@ public final class ShuttingDown {
                     "the peer is not connected; close with force, or wait for it")));
         }
         DecisionDraft draft = new DecisionDraft(link);
-        sayIfDue(decide(state, close, draft), draft);
+        Live decided = decide(state, close, draft);
+        Optional<String> tooDear = whyNotPaid(decided.funded(), link, context);
+        if (tooDear.isPresent()) {
+            return Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(tooDear.get())));
+        }
+        sayIfDue(decided, draft);
         return draft.decision();
+    }
+
+    /** Asked before our shutdown, which cannot be taken back. In a legacy close only the funder pays. */
+    private static Optional<String> whyNotPaid(Funded funded, Link link, Context context) {
+        boolean simple = SimpleClose.isNegotiated(link);
+        int perKw = Math.min(funded.chosenClosingPerKw().orElse(context.feeratePerKw()),
+                funded.highestClosingPerKw().orElse(Integer.MAX_VALUE));
+        return simple || funded.params().funder() ? CloseBudget.of(funded, simple).whyNotPaid(perKw) : Optional.empty();
     }
 
     /** Recorded first: neither a lost connection nor a crash loses what the operator wants. */

@@ -113,6 +113,7 @@ public record SimpleClose(Live state) {
         SimpleClose raised = new SimpleClose((Live) state.apply(decided));
         long feeSat = terms().feeSat(close.feeratePerKw().orElseThrow());
         return close.deliveryScript().flatMap(funded()::whyNotDeliveredTo).or(() -> whyNotProposed(link))
+                .or(() -> terms().budget().whyNotPaid(close.feeratePerKw().orElseThrow()))
                 .or(() -> raised.whyNotPaid(feeSat, context))
                 .map(why -> Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(why))))
                 .orElseGet(() -> Decision.recorded(link, decided).and(raised.propose(feeSat, link, context)));

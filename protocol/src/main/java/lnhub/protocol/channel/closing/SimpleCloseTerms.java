@@ -71,7 +71,8 @@ record SimpleCloseTerms(Funded funded) {
         if (!isLesser()) {
             return List.of(ClosingOutputs.BOTH, ClosingOutputs.CLOSER_ONLY);
         }
-        return List.of(balanceSat(true) - feeSat < leastOutputSat() ? ClosingOutputs.CLOSEE_ONLY : ClosingOutputs.BOTH);
+        boolean keepsOutput = balanceSat(true) - feeSat >= budget().leastOutputSat();
+        return List.of(keepsOutput ? ClosingOutputs.BOTH : ClosingOutputs.CLOSEE_ONLY);
     }
 
     /** What we sign as closee: our output is left out only if it is dust (BOLT 2). */
@@ -83,9 +84,8 @@ record SimpleCloseTerms(Funded funded) {
                 : ClosingOutputs.CLOSEE_ONLY;
     }
 
-    /** Rounded up, so that a rate that the mempool asks for is met. */
     long feeSat(long feeratePerKw) {
-        return Math.ceilDiv(weight() * feeratePerKw, 1000);
+        return budget().feeSat(feeratePerKw);
     }
 
     /** The least whole rate, in satoshi per virtual byte, at which a version of ours pays this fee. */
@@ -107,15 +107,19 @@ record SimpleCloseTerms(Funded funded) {
         return Math.max(0, leastSat - unpaidSat);
     }
 
-    /** What our balance can pay. */
+    /** What our balance can pay. It loses its output only where no feerate leaves one. */
     long affordableSat() {
-        return Math.max(0, balanceSat(true) - (isLesser() && !isDust(false) ? 0 : leastOutputSat()));
+        return budget().isDust() && isLesser() && !isDust(false) ? balanceSat(true) : budget().mostSat();
     }
 
-    /** The same within the operator's limit. */
+    /** The same within the operator's limit. More than half of the balance is paid only for a rate that was chosen. */
     long mostSat() {
+        long chosenSat = feeSat(funded.chosenClosingPerKw().orElse(0));
+        long affordableSat = affordableSat();
+        long unaskedSat = budget().isDust() ? affordableSat : Math.min(affordableSat, balanceSat(true) / 2);
+        long allowedSat = chosenSat <= affordableSat ? Math.max(unaskedSat, chosenSat) : unaskedSat;
         OptionalInt limit = funded.highestClosingPerKw();
-        return limit.isEmpty() ? affordableSat() : Math.min(affordableSat(), feeSat(limit.getAsInt()));
+        return limit.isEmpty() ? allowedSat : Math.min(allowedSat, feeSat(limit.getAsInt()));
     }
 
     long balanceSat(boolean local) {
@@ -123,13 +127,11 @@ record SimpleCloseTerms(Funded funded) {
     }
 
     private int weight() {
-        return isDust(false) ? ClosingTransaction.weight(script(true))
-                : ClosingTransaction.weight(script(true), script(false));
+        return budget().weight();
     }
 
-    /** lnd leaves out what is below our dust_limit_satoshis, whatever we have signed. */
-    private long leastOutputSat() {
-        return Math.max(ShutdownScript.dustThresholdSat(script(true)), funded.params().local().dustLimitSat());
+    CloseBudget budget() {
+        return CloseBudget.of(funded, true);
     }
 
     private boolean isLesser() {

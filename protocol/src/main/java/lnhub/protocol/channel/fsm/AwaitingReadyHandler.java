@@ -41,7 +41,7 @@ record AwaitingReadyHandler(AwaitingReady state) implements LiveHandler {
                     new Readiness(state).deep(deep, link, context);
             case Command.NewBlock block -> Decision.of(link, funded().publishMissing(link));
             case Command.FromPeer message -> fromPeer(message.message(), link, context);
-            case Command.Close close -> ShuttingDown.close(state, close, link);
+            case Command.Close close -> ShuttingDown.close(state, close, link, context);
             default -> ignore(command, link);
         };
     }

@@ -57,10 +57,9 @@ record NegotiatingCloseHandler(NegotiatingClose state) implements LiveHandler {
         boolean isSimple = SimpleClose.isNegotiated(link);
         return switch (command) {
             case Command.Close close when close.feeratePerKw().isPresent() -> simple().replace(close, link, context);
-            case Command.Close close -> ShuttingDown.close(state, close, link);
+            case Command.Close close -> ShuttingDown.close(state, close, link, context);
             case Command.PeerWarning(String text) when isSimple -> simple().warned(text, link, context);
-            case Command.PeerWarning(String text) ->
-                    legacy().begin(link.with(link.closingFees().refused(text, context.blockHeight())), context);
+            case Command.PeerWarning(String text) -> legacy().warned(text, link, context);
             case Command.FromPeer(ClosingComplete proposal) when isSimple -> simple().received(proposal, link, context);
             case Command.FromPeer(ClosingSig answer) when isSimple -> simple().received(answer, link, context);
             // Also with option_simple_close: a peer may stay in a legacy negotiation that it has begun.

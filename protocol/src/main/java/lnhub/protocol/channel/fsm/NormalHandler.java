@@ -120,7 +120,7 @@ record NormalHandler(Normal state) implements LiveHandler {
             case Command.SplicePrepared prepared -> new Splicing(state, context).prepared(prepared, link);
             case Command.SpliceUnprepared failed -> new Splicing(state, context).unprepared(failed, link);
             case Command.RevokedPruned pruned -> new Splicing(state, context).pruned(pruned.belowNumber(), link);
-            case Command.Close close -> ShuttingDown.close(state, close, link);
+            case Command.Close close -> ShuttingDown.close(state, close, link, context);
             case Command.NewBlock block -> Decision.then(Announcing.ifDeep(state, link, block.height(), context),
                     funded().publishMissing(link));
             case Command.FundingUnconfirmed gone -> Decision.of(link, funded().publishMissing(link));

@@ -2,6 +2,7 @@ package lnhub.protocol.channel.closing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.OptionalInt;
 import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.ClosingFees;
 import lnhub.protocol.channel.Command;
@@ -125,7 +126,7 @@ class ClosingFeesTest {
         ledger.spike(5_000);
         chained.pair.bob.node.mempoolMinimum = 5_000;
         chained.pair.alice.node.feeratePerKw = 253;
-        chained.pair.alice.tell(new Command.Close());
+        chained.pair.alice.tell(new Command.Close(OptionalInt.empty(), OptionalInt.of(10_000)));
         chained.pair.exchange();
         chained.mineUntilClosed(chained.bob, 10);
         assertThat(chained.gainedSat(chained.bob)).isEqualTo(ChainedPair.CAPACITY_SAT / 2);

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.NegotiatingClose;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.ForeignClose;
@@ -17,6 +19,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ForeignCloseTest {
     private static final int LOWEST = 253;
     private static final long HALF = Pair.CAPACITY_SAT / 2;
+    private static final OptionalInt HIGHEST = OptionalInt.of(150_000);
+    private static final Command.Close GENEROUS = new Command.Close(OptionalInt.empty(), HIGHEST);
 
     enum Habit {
         LND(ForeignCloser.Lnd::new),
@@ -39,7 +44,7 @@ class ForeignCloseTest {
     }
 
     private static ForeignClose close(Habit habit, boolean hubFunds, int hubsFeerate, int peersFeerate) {
-        return new ForeignClose(hubFunds, HALF, LOWEST, hubsFeerate, peersFeerate, habit.peer).run();
+        return new ForeignClose(GENEROUS, hubFunds, HALF, LOWEST, hubsFeerate, peersFeerate, habit.peer).run();
     }
 
     private static long firstSat(ForeignClose close) {
@@ -49,7 +54,7 @@ class ForeignCloseTest {
     /** It falls back to 25 satoshi per virtual byte without an estimate, and comes down by a tenth at a time. */
     @Test
     void lndComesDownFromTwentyFiveTimesOurFee() {
-        ForeignClose close = close(Habit.LND, true, LOWEST, 25 * LOWEST);
+        ForeignClose close = new ForeignClose(true, HALF, LOWEST, LOWEST, 25 * LOWEST, ForeignCloser.Lnd::new).run();
         assertThat(close.connections).isEqualTo(1);
         assertThat(close.ticks).isZero();
         assertThat(close.peer.lastSat).isLessThan(firstSat(close) * 5 / 4);
@@ -82,9 +87,43 @@ class ForeignCloseTest {
     /** A proposal that gets no answer is raised, step by step, before the peer closes alone. */
     @Test
     void aPeerThatSaysNothingIsOfferedMore() {
-        ForeignClose close = new ForeignClose(true, HALF, LOWEST, LOWEST, 25 * LOWEST, ForeignCloser.Silent::new).run();
+        ForeignClose close =
+                new ForeignClose(GENEROUS, true, HALF, LOWEST, LOWEST, 25 * LOWEST, ForeignCloser.Silent::new).run();
         assertThat(close.connections).isEqualTo(1);
         assertThat(close.peer.lastSat).isLessThan(50 * firstSat(close));
+    }
+
+    /** The peer estimates 100 sat/vB. One that names its fee is reported, with the limit that meets it. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # peer (silent if none), estimate, asked for, most, max_fee_rate that is named
+            ,               1,         ,          3,
+            ,               1,        5,          15,
+            ,               5,        1,          15,
+            LDK,            1,         ,          3,    100
+            ECLAIR,         1,        5,          15,   100
+            CORE_LIGHTNING, 1,         ,          3,    50
+            """)
+    void withoutALimitWeOfferAtMostThreeTimesOurRate(Habit habit, int estimate, Integer asked, int most,
+            Integer named) {
+        Command.Close order = new Command.Close(asked == null ? OptionalInt.empty() : OptionalInt.of(250 * asked));
+        ForeignClose close = new ForeignClose(order, true, HALF, 250, 250 * estimate, 25_000,
+                habit == null ? ForeignCloser.Silent::new : habit.peer);
+        for (int i = 0; i < 30; i++) {
+            close.step();
+        }
+        assertThat(close.hub.sent(ClosingSigned.class).stream().mapToLong(ClosingSigned::feeSat).max())
+                .hasValue(close.peer.facts.feeSat(250 * most, close.peer.facts.weight()));
+        assertThat(close.hub.state()).isInstanceOf(NegotiatingClose.class);
+        if (named != null) {
+            assertThat(close.hub.last(Effect.Answer.class).orElseThrow().outcome()).isInstanceOfSatisfying(
+                    Effect.Outcome.Refused.class, why -> assertThat(why.reason()).endsWith("max_fee_rate of " + named));
+            close.hub.tell(new Command.Close(OptionalInt.empty(), OptionalInt.of(250 * named)));
+            for (int i = 0; i < 200 && close.hub.state() instanceof NegotiatingClose; i++) {
+                close.step();
+            }
+            assertThat(close.hub.state()).isInstanceOf(Closing.class);
+        }
     }
 
     @Test
@@ -129,8 +168,8 @@ class ForeignCloseTest {
     void closesWhateverTheOperatorHasChosen(@ForAll Habit habit, @ForAll boolean hubFunds,
             @ForAll @IntRange(min = LOWEST, max = 500 * LOWEST) int chosen,
             @ForAll @IntRange(min = LOWEST, max = 500 * LOWEST) int peersFeerate) {
-        ForeignClose close = new ForeignClose(new Command.Close(OptionalInt.of(chosen)), hubFunds, HALF, LOWEST,
-                10 * LOWEST, peersFeerate, habit.peer).run();
+        ForeignClose close = new ForeignClose(new Command.Close(OptionalInt.of(chosen), HIGHEST), hubFunds, HALF,
+                LOWEST, 10 * LOWEST, peersFeerate, habit.peer).run();
         assertThat(close.connections).isLessThanOrEqualTo(2);
     }
 

@@ -2,6 +2,7 @@ package lnhub.protocol.channel.closing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.OptionalInt;
 import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.kit.Pair;
@@ -20,7 +21,7 @@ class RefusalOfAnOldSpikeTest {
     @BeforeEach
     void bobRefusesAndLeaves() {
         pair.bob.node.mempoolMinimum = 75_000;
-        pair.alice.tell(new Command.Close());
+        pair.alice.tell(new Command.Close(OptionalInt.empty(), OptionalInt.of(100_000)));
         while (pair.alice.sent(ClosingSigned.class).size() < 2) {
             assertThat(pair.step()).isTrue();
         }

@@ -197,8 +197,8 @@ class SimpleCloseTest {
             0,         alice,  5,      CLOSER_ONLY,         999310,     0
             293,       alice,  5,      CLOSER_ONLY,         999017,     0
             294,       alice,  5,      CLOSER_ONLY BOTH,    998861,     294
-            1000,      bob,    5,      CLOSEE_ONLY,         999000,     0
-            1000,      bob,    50,     CLOSEE_ONLY,         999000,     0
+            # No feerate leaves Bob an output, so he offers all. Alice's version pays more.
+            500,       bob,    5,      CLOSEE_ONLY,         998824,     500
             2000,      bob,    5,      BOTH,                998000,     1155
             # Never the peer's balance exactly, see SimpleCloseTerms.proposal.
             499662,    alice,  4,      CLOSER_ONLY BOTH,    499661,     499662
@@ -211,6 +211,58 @@ class SimpleCloseTest {
                 .filter(outputs -> outputs.signatureIn(proposal.tlvs()).isPresent())).map(Enum::name)
                 .collect(Collectors.joining(" "))).isEqualTo(offered);
         assertBothHave(aliceGets, bobGets);
+    }
+
+    /** The peer's script is not known yet, so the highest rate is that for a long one. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # simple, closer, has,   asked for, estimate, highest
+            true,     bob,    15000, 160,       4,        80
+            true,     bob,    15000, 81,        4,        80
+            true,     bob,    1000,  5,         4,        3
+            true,     bob,    15000,   ,        160,      80
+            true,     alice,  15000, 160,       4,        80
+            false,    alice,  15000, 160,       4,        80
+            false,    alice,  15000,   ,        160,      80
+            """)
+    void aRateThatWouldTakeOurOutputIsRefusedWithTheHighestThatDoesNot(boolean simple, String who, long hasSat,
+            Integer rate, int estimate, int highest) {
+        open(who.equals("bob") ? hasSat : Pair.CAPACITY_SAT - hasSat);
+        End closer = who.equals("alice") ? alice : bob;
+        if (!simple) {
+            pair.features = TestNode.FEATURES;
+            pair.reconnect();
+        }
+        closer.node.feeratePerKw = 250 * estimate;
+        assertThat(closer.tell(rate == null ? new Command.Close() : at(rate)).events()).isEmpty();
+        assertThat(closer.wire).isEmpty();
+        assertThat(refusal(closer)).contains("balance of " + hasSat, "at most " + highest + " sat per virtual byte");
+
+        close(closer, highest);
+        assertThat(paidSat(closer)).isEqualTo(hasSat - highest * VBYTES);
+    }
+
+    @Test
+    void aReplacementKeepsOurOutputToo() {
+        open(15_000);
+        close(bob, 5);
+        assertThat(bob.tell(at(87)).events()).isEmpty();
+        assertThat(refusal(bob)).contains("at most 86 sat per virtual byte");
+        close(bob, 86);
+        assertBothHave(Pair.CAPACITY_SAT - 15_000, 15_000 - 86 * VBYTES);
+    }
+
+    @Test
+    void aVersionThatNobodyAskedForTakesAtMostHalfOfOurBalance() {
+        open(15_000);
+        bob.node.feeratePerKw = 160 * 250;
+        alice.tell(new Command.Close());
+        pair.deliver(alice);
+        pair.deliver(bob);
+        alice.wire.clear();
+        tickAfter(bob, 3_600);
+        pair.exchange();
+        assertThat(paidSat(bob)).isEqualTo(7_500);
     }
 
     @Test
@@ -256,7 +308,7 @@ class SimpleCloseTest {
         return Stream.of(
                 arguments(nothing, at(5), "ask for at least 6 sat per virtual byte"),
                 arguments(nothing, new Command.Close(OptionalInt.of(1_499 - 4)), "as a replacement"),
-                arguments(nothing, at(3_000), "our balance in the channel can pay"),
+                arguments(nothing, at(3_000), "ask for at most 2956 sat per virtual byte"),
                 arguments(nothing, new Command.Close(OptionalInt.of(5_000), OptionalInt.of(2_500)),
                         "max_fee_rate of 10"),
                 arguments(nothing, new Command.Close(OptionalInt.of(5_000), OptionalInt.empty(),
