@@ -65,8 +65,7 @@ record NegotiatingCloseHandler(NegotiatingClose state) implements LiveHandler {
             // Also with option_simple_close: a peer may stay in a legacy negotiation that it has begun.
             case Command.FromPeer(ClosingSigned signed) -> legacy().received(signed, link, context);
             case Command.FromPeer(UpdateFee _), Command.FromPeer(CommitmentSigned _), Command.FromPeer(RevokeAndAck _)
-                    when maySettleFeerate() ->
-                    new NormalHandler(new Normal(funded())).decideHere(command, link, context);
+                    when maySettleFeerate() -> settleFeerate(command, link, context);
             case Command.FromPeer(Shutdown again) when isSimple -> simple().received(again, link, context);
             case Command.FromPeer(Shutdown again) ->
                     funded().remoteShutdown().orElseThrow().equals(again.scriptPubkey())
@@ -88,6 +87,20 @@ record NegotiatingCloseHandler(NegotiatingClose state) implements LiveHandler {
      */
     private boolean maySettleFeerate() {
         return funded().remoteReady() && funded().localReady();
+    }
+
+    /**
+     * A commitment's events lead to {@link Normal}, where a close on chain means that the database has lost its
+     * negotiation. The peer may hold a close that we have signed, so we sign what is due and return in the same write.
+     */
+    private Decision settleFeerate(Command command, Link link, Context context) {
+        Decision taken = new NormalHandler(new Normal(funded())).decideHere(command, link, context);
+        if (!(taken.appliedTo(state) instanceof Normal unsettled)) {
+            return taken;
+        }
+        Decision signed = taken.and(CommitmentDance.sign(unsettled, taken.link(), context));
+        return signed.appliedTo(state) instanceof Normal
+                ? signed.and(Decision.recorded(signed.link(), new Event.NegotiationStarted())) : signed;
     }
 
     private Decision waited(Link link, Context context) {

@@ -95,8 +95,8 @@ record NormalHandler(Normal state) implements LiveHandler {
 
     /**
      * What a close means, since none is signed in this state: the database has lost the negotiation, and perhaps an
-     * HTLC or a revocation before it. But not once the peer's numbers have fitted: with a last commitment he can bring
-     * a negotiation back here, and would choose that we cannot close by force.
+     * HTLC or a revocation before it. But not once the peer's numbers have fitted: earlier releases came back here
+     * from a negotiation when the peer signed a last commitment.
      */
     private static boolean hasForgotten(Link link) {
         return !link.trust().isMatchedByPeer();

@@ -167,9 +167,11 @@ final class Reestablish {
         if (unused && state.funded().localReady() || mayLackAlias(state, link)) {
             effects.add(new Effect.Send(Readiness.channelReady(commitments.params(), link, context.signer())));
         }
-        // Who has negotiated a close cannot read it any more, see ShuttingDown.hasNoHtlcsLeft.
-        boolean resendCommitment = resume.resendCommitment()
-                && !(state instanceof NegotiatingClose && commitments.offered().isEmpty() || state instanceof Closing);
+        // Who has negotiated a close cannot read it any more, see ShuttingDown.hasNoHtlcsLeft. But a funder whose
+        // update_fee has crossed our shutdown waits for it.
+        boolean negotiated = state instanceof Closing || state instanceof NegotiatingClose
+                && commitments.offered().isEmpty() && (commitments.params().funder() || commitments.fees().isEmpty());
+        boolean resendCommitment = resume.resendCommitment() && !negotiated;
         if (resume.resendRevocation() && resendCommitment && commitments.commitmentSentLast()) {
             effects.add(new Effect.Send(revocation(commitments, context.signer())));
             resendCommitment(commitments, context.signer(), effects);

@@ -6,6 +6,7 @@ import java.time.Duration;
 import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.kit.ChainEnd;
@@ -23,6 +24,8 @@ import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The peer's shutdown has crossed a fee rate of the hub, Alice. Her database has both shutdowns, but has lost that she
@@ -121,19 +124,10 @@ class CloseBehindAForgottenFeeRateTest {
         requireThatItEndsWithTheClose();
     }
 
-    /** He can keep a close that she has signed, and bring her back to a fee rate that is not settled. */
-    @Test
-    void whoHasLostNothingMayStillCloseByForce() {
-        assertThat(closesByForce(false)).isTrue();
-    }
-
-    /** A limit in ops/guide/risks.md: after a restart she cannot tell this from a close that she has forgotten. */
-    @Test
-    void notWhenHeShowsItAfterARestart() {
-        assertThat(closesByForce(true)).isFalse();
-    }
-
-    private boolean closesByForce(boolean restart) {
+    /** He keeps a close that she has signed, and goes on with a feerate that is not settled. She has lost nothing. */
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void aCloseThatHeHasHeldBackIsNoSignOfLoss(boolean restart, boolean inABlock) {
         Pair pair = ChainedPair.open(CommitmentFormat.ANCHORS, new SimLedger(1_000)).pair;
         pair.alice.propose(new Update.Fee(2_000));
         pair.alice.sign();
@@ -151,13 +145,14 @@ class CloseBehindAForgottenFeeRateTest {
         if (restart) {
             pair.alice.crash();
         }
-        assertThat(pair.alice.state()).isInstanceOf(Normal.class);
-        pair.alice.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
-        assertThat(pair.alice.state()).isInstanceOf(Closing.class);
+        assertThat(pair.alice.journal.has(Event.RevocationReceived.class)).isTrue();
+        pair.alice.tell(inABlock ? new Command.OutputSpent(pair.funding, close, 1_001, Bytes32.ZEROES)
+                : new Command.OutputSpentUnconfirmed(pair.funding, close));
+        assertThat(((Live) pair.alice.state()).isLost()).isFalse();
 
         pair.alice.tell(new Command.ForceClose("the close does not confirm"));
 
-        return pair.alice.journal.has(Event.ForceCloseStarted.class);
+        assertThat(pair.alice.journal.has(Event.ForceCloseStarted.class)).isEqualTo(!inABlock);
     }
 
     private void requireThatItEndsWithTheClose() {

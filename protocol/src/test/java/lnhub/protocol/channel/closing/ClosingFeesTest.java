@@ -14,6 +14,7 @@ import lnhub.protocol.channel.NegotiatingClose;
 import lnhub.protocol.channel.Publication;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Expect;
@@ -32,6 +33,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelTlvs;
 import lnhub.protocol.wire.ClosingSigned;
+import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.TlvStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -215,6 +217,22 @@ class ClosingFeesTest {
         Bytes commitment = ((Event.ForceCloseStarted) alone.events().getFirst()).transaction();
         pair.alice.tell(new Command.OutputSpentUnconfirmed(pair.alice.commitments().funding().outPoint(), commitment));
         assertThat(pair.alice.state()).isInstanceOf(NegotiatingClose.class);
+    }
+
+    /** Alice's update_fee crosses Bob's shutdown. He stays in the negotiation, and his signature is lost. */
+    @Test
+    void aFeerateIsSettledWithoutLeavingTheNegotiation() {
+        pair.alice.tell(new Command.Close());
+        pair.alice.propose(new Update.Fee(2_000));
+        pair.alice.sign();
+        while (!pair.alice.wire.isEmpty()) {
+            pair.deliver(pair.alice);
+        }
+        pair.bob.crash();
+        assertThat(pair.bob.state()).isInstanceOf(NegotiatingClose.class);
+        pair.reconnect();
+        assertThat(pair.bob.sent(CommitmentSigned.class)).hasSize(2);
+        Expect.closed(pair);
     }
 
     /** The sixth block may come while the fee is negotiated. */
