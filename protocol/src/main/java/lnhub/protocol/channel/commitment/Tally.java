@@ -22,7 +22,7 @@ public final class Tally {
     private long inFlightMsat;
     private int untrimmed;
     private int holderUntrimmed;
-    private int otherUntrimmedInEither;
+    private int otherUntrimmed;
     private long dustMsat;
     private long otherDustMsat;
     private long claimFeesMsat;
@@ -116,7 +116,6 @@ public final class Tally {
         if (!byHolder) {
             otherHtlcs += by;
             otherHtlcsMsat += by * amountMsat;
-            otherUntrimmedInEither += isTrimmed(false, amountMsat) && isTrimmedByOther(false, amountMsat) ? 0 : by;
         }
         if (isTrimmed(byHolder, amountMsat)) {
             dustMsat += by * amountMsat;
@@ -128,6 +127,8 @@ public final class Tally {
         }
         if (isTrimmedByOther(byHolder, amountMsat)) {
             otherDustMsat += by * amountMsat;
+        } else {
+            otherUntrimmed += by;
         }
     }
 
@@ -179,6 +180,12 @@ public final class Tally {
         return Math.max(dustMsat, otherDustMsat);
     }
 
+    /** What the miner gets, in the dearer of the two commitments: the dust and the fee. */
+    public long feeExposureMsat() {
+        return Math.max(dustMsat + Trimming.commitmentFeeSat(params.format(), feeratePerKw, untrimmed) * 1000,
+                otherDustMsat + Trimming.commitmentFeeSat(params.format(), feeratePerKw, otherUntrimmed) * 1000);
+    }
+
     /** In either commitment: much dust in one says nothing of what the other gets. @param before of the same side */
     public boolean addsDustBeyond(long mostMsat, Tally before) {
         return dustMsat > Math.max(before.dustMsat, mostMsat)
@@ -203,11 +210,6 @@ public final class Tally {
     /** The same without the holder's HTLCs: the other side may not have known of them when it added its own. */
     public long feesWithoutHoldersHtlcsMsat() {
         return feesMsat(1, -holderUntrimmed);
-    }
-
-    /** That, in the dearer commitment: the other side's dust limit may leave outputs to more of its HTLCs. */
-    public long dearerFeesWithoutHoldersHtlcsMsat() {
-        return feesMsat(params.format(), feeratePerKw, otherUntrimmedInEither, 1);
     }
 
     /** The fee of a commitment, and both anchors. @param untrimmed how many HTLCs have an output */

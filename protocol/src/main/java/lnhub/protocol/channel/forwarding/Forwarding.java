@@ -30,6 +30,7 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.limits.FeeExposure;
 import lnhub.protocol.channel.limits.Limits;
 import lnhub.protocol.channel.limits.SmallHtlcs;
 import lnhub.protocol.onion.FailureMessage;
@@ -195,12 +196,17 @@ public final class Forwarding {
         Tally ours = Limits.atHighestFeerate(funded.commitments(), View.LOCAL, draft.link());
         // HTLCs of ours that have crossed these are in the peer's commitment only, and enter ours when it likes.
         Tally peers = Limits.atHighestFeerate(funded.commitments(), View.REMOTE_SIGNED, draft.link());
-        boolean tooMuchDust = Math.max(ours.dustMsat(), peers.dustMsat()) > context.policy().maxDustExposureMsat();
+        boolean overexposed =
+                Math.max(ours.feeExposureMsat(), peers.feeExposureMsat()) > context.policy().maxDustExposureMsat();
+        Optional<FeeExposure.Kept> kept = overexposed
+                ? Optional.of(FeeExposure.kept(funded.commitments(), draft.link(), htlcs)) : Optional.empty();
         boolean overpaid = Limits.areClaimsOverpaid(ours, context) || Limits.areClaimsOverpaid(peers, context);
         SmallHtlcs small = new SmallHtlcs(funded.commitments(), draft.link(), htlcs, context);
         for (Htlc.Received htlc : htlcs) {
-            boolean refused = busy || overpaid || tooMuchDust && ours.isDust(htlc.amountMsat())
-                    || !small.hasRoomFor(htlc);
+            // Above the limit all new dust is failed back, so that it keeps no HTLC with an output away.
+            boolean exposes = kept.isPresent()
+                    && (ours.isDust(htlc.amountMsat()) || !kept.get().takes(htlc, context.policy()));
+            boolean refused = busy || overpaid || exposes || !small.hasRoomFor(htlc);
             switch (judge.apply(htlc, refused)) {
                 case Admission.Forward forward -> {
                     draft.event(new Event.ForwardAssigned(htlc.id(), forward.assignment()));

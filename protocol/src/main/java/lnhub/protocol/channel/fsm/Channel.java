@@ -95,8 +95,9 @@ public final class Channel {
     private static Decision answer(ChannelState state, Command command, Link before, Context context,
             Violation violation) {
         Link heard = isReestablish(command) && !before.isUp() ? before.contradicted() : before;
-        Link link = isRepeated(command) ? heard.refusing(violation.getMessage(), context.steadyMs()) : heard;
-        boolean forEver = isRepeated(command) && link.isRefusedForEver();
+        boolean counts = isRepeated(command) && violation.countsWhenRepeated();
+        Link link = counts ? heard.refusing(violation.getMessage(), context.steadyMs()) : heard;
+        boolean forEver = counts && link.isRefusedForEver();
         return switch (state) {
             case Unfunded unfunded -> Establishment.refuse(link, violation.getMessage());
             case Closed closed -> Decision.none(link);

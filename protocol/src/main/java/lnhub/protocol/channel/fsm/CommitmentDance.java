@@ -102,9 +102,7 @@ final class CommitmentDance {
         List<CommitmentSigned> signed = CommitmentBatches.byFunding(commitments, batch);
         CommitmentSigned message = signed.getFirst();
         Commitments next = commitments.proposing(List.of(), link.received());
-        Limits.fault(commitments, link, context).ifPresent(fault -> {
-            throw Violation.fail(fault);
-        });
+        Limits.checkSigned(commitments, link, context);
         CommitmentTransactions.faultIn(next, context.signer(), message).ifPresent(fault -> {
             throw Violation.warn(fault);
         });

@@ -9,7 +9,7 @@ package lnhub.protocol.channel.limits;
  * @param toSelfDelay blocks the peer must wait for its own outputs
  * @param maxToSelfDelay the longest wait that we accept for ours
  * @param minimumDepth confirmations we wait for before channel_ready
- * @param maxDustExposureMsat the most we would lose to fees in trimmed HTLCs
+ * @param maxDustExposureMsat the most that a commitment may leave to miners, in trimmed HTLCs and its fee
  * @param fulfillSafetyBlocks how long before its expiry an HTLC whose preimage we know must be claimed on chain
  * @param offeredGraceBlocks how long after its expiry an HTLC that we offered may still be there
  * @param announceDepth confirmations before the channel is announced (BOLT 7 asks for 6)

@@ -19,6 +19,7 @@ public final class Limits {
     private static final long CLTV_LIMIT = 500_000_000L;
     private static final int FEE_SPIKE_FACTOR = 2;
     private static final int CROSSING_FACTOR = 10;
+    private static final int OVERSHOOT_FACTOR = 2;
 
     private Limits() {
     }
@@ -155,9 +156,6 @@ public final class Limits {
         if (PeerBudget.isExceeded(add, commitments, proposing.proposed(), next, context)) {
             return Optional.of("the peer that it comes from has taken its share of this channel");
         }
-        if (next.isDust(add.amountMsat()) && next.dustMsat() > policy.maxDustExposureMsat()) {
-            return Optional.of("too much value in dust HTLCs");
-        }
         if (SmallHtlcs.areTooMany(add, commitments, proposing, context)) {
             return Optional.of("too much value in HTLCs that are not worth taking back at today's fees");
         }
@@ -178,8 +176,8 @@ public final class Limits {
                 && FeeExposure.mayAlarm(commitments, proposing.unsigned())) {
             return Optional.of("the peer could close for a fee rate that is signed together with so much dust");
         }
-        if (!FeeExposure.isTolerated(commitments, proposing.unsigned())) {
-            return Optional.of("the peer would take fright at what fees and dust HTLCs sum up to");
+        if (!FeeExposure.isTolerated(commitments, proposing, next.isDust(add.amountMsat()), policy)) {
+            return Optional.of("too much value in dust HTLCs and the commitment fee");
         }
         return Optional.empty();
     }
@@ -201,19 +199,30 @@ public final class Limits {
     }
 
     /**
-     * What of the peer's updates cannot be accepted once they are signed. It repeats what it has signed at every
+     * Whether the peer's updates can be accepted now that they are signed. It repeats what it has signed at every
      * connection, so as much as possible is: each decrease that leaves a commitment we can publish, and each increase
-     * that its balance pays, reserve or not, if an output is left. No rate is too high but for the HTLCs that it turns
-     * into dust, and for what is out of a penalty's reach.
+     * that its balance pays, reserve or not, if an output is left and the fee exposure stays within our limit.
+     *
+     * @throws Violation that fails the channel, or only the connection where our limit is exceeded
      */
-    public static Optional<String> fault(Commitments commitments, UnsignedUpdates link, LimitContext context) {
+    public static void checkSigned(Commitments commitments, UnsignedUpdates link, LimitContext context) {
         Tally next = Tally.of(commitments, View.LOCAL_NEXT, link.received());
-        return feeFault(commitments, link, next, context).or(() -> isUnpaid(commitments, link, next, context)
-                ? Optional.of("the funder cannot pay for " + next.untrimmed() + " HTLCs")
-                : feedsMiners(commitments, link, next, context.policy())
-                        ? Optional.of("feerate_per_kw " + next.feeratePerKw() + " is unreasonably large")
-                        : Optional.empty()).or(() -> hasNoOutput(commitments,  View.LOCAL_NEXT, next)
-                ? Optional.of(NO_OUTPUT) : Optional.empty());
+        int beforePerKw = link.received().stream().anyMatch(Update.Fee.class::isInstance)
+                ? Tally.of(commitments, View.LOCAL_NEXT, List.of()).feeratePerKw() : next.feeratePerKw();
+        if (next.feeratePerKw() > beforePerKw && raisesTooFar(commitments, link, next.feeratePerKw(), context)
+                || feedsMiners(commitments, next, context)) {
+            throw Violation.overLimit("feerate_per_kw " + next.feeratePerKw() + " turns too much value into dust and"
+                    + " fees: our limit is " + context.policy().maxDustExposureMsat() / 1000 + " sat");
+        }
+        feeFault(commitments, link, next, beforePerKw, context).ifPresent(fault -> {
+            throw Violation.fail(fault);
+        });
+        if (isUnpaid(commitments, link, next, context)) {
+            throw Violation.fail("the funder cannot pay for " + next.untrimmed() + " HTLCs");
+        }
+        if (hasNoOutput(commitments, View.LOCAL_NEXT, next)) {
+            throw Violation.fail(NO_OUTPUT);
+        }
     }
 
     /** What we remove leaves the peer's commitment first, and may have been its last output. */
@@ -230,40 +239,41 @@ public final class Limits {
     }
 
     /**
-     * What a commitment pays to its miner no penalty gets back once it is revoked, and the peer may be that miner: it
-     * could pay all that it has that way, take it back, spend it, and then have it again. A mere slip of its estimates
-     * stays below what lnd takes. Our HTLCs add to the fee, too, and it may have had them sent to itself: they count
-     * when it raises the rate. Later ones are not offered at such a rate.
+     * HTLCs of the peer's that exceed the limit are failed back, but only after we have signed a commitment with them.
+     * No penalty gets back what that pays to its miner, who may be the peer: it could pay all that it has that way,
+     * take it back, spend it, and then publish the revoked commitment. So a funder whose feerate is far above the
+     * market's may overshoot only so far.
      */
-    private static boolean feedsMiners(Commitments commitments, UnsignedUpdates link, Tally next,
-            ChannelPolicy policy) {
-        if (next.feeratePerKw() <= policy.maxFeeratePerKw()) {
-            return false;
-        }
-        Tally now = Tally.of(commitments, View.LOCAL, List.of());
-        return minersMsat(commitments, next) > Math.max(FeeExposure.TOLERATED_MSAT, minersMsat(commitments, now))
-                || next.feeratePerKw() > now.feeratePerKw() && !FeeExposure.isTolerated(commitments, link.unsigned());
+    private static boolean feedsMiners(Commitments commitments, Tally next, LimitContext context) {
+        ChannelPolicy policy = context.policy();
+        long plausiblePerKw = Math.min(policy.maxFeeratePerKw(), (long) FEE_SPIKE_FACTOR * context.feeratePerKw());
+        return !commitments.params().funder() && next.feeratePerKw() > plausiblePerKw
+                && next.feeExposureMsat() / OVERSHOOT_FACTOR
+                        > Math.max(FeeExposure.TOLERATED_MSAT, policy.maxDustExposureMsat())
+                && next.feeExposureMsat() > Tally.of(commitments, View.LOCAL, List.of()).feeExposureMsat();
     }
 
-    /**
-     * HTLCs that a rate leaves without outputs are the miner's whole, also those that we fail at once. With anchors no
-     * rate does that: what is dust there is so at every rate, and no reason to close.
-     */
-    private static long minersMsat(Commitments commitments, Tally local) {
-        return local.dearerFeesWithoutHoldersHtlcsMsat()
-                + (commitments.params().format().htlcPaysFee() ? local.dustMsat() : 0);
+    /** The peer's HTLCs that we have not taken on do not count: they are judged at the new rate, and failed back. */
+    private static boolean raisesTooFar(Commitments commitments, UnsignedUpdates link, int feerate,
+            LimitContext context) {
+        Commitments all = commitments.proposing(link.proposed(), link.received());
+        ChannelPolicy policy = context.policy();
+        // The peer's next commitment also has the HTLCs of ours that have crossed the update_fee.
+        long crossedMsat = new FeeExposure.Kept(all, View.REMOTE_NEXT, feerate, link::isTakenOn).msat();
+        long knownMsat = new FeeExposure.Kept(all, View.LOCAL_NEXT, feerate, link::isTakenOn).msat();
+        return knownMsat > policy.maxDustExposureMsat() || crossedMsat > crossingMsat(policy)
+                || takesTooMuchOfSigned(commitments, link, context)
+                || crossesTooMuch(commitments, link.proposed(), feerate, context);
     }
 
     private static Optional<String> feeFault(Commitments commitments, UnsignedUpdates link, Tally next,
-            LimitContext context) {
-        Tally before = Tally.of(commitments, View.LOCAL_NEXT,
-                link.received().stream().filter(update -> !(update instanceof Update.Fee)).toList());
-        String rate = "feerate_per_kw " + next.feeratePerKw();
-        if (next.feeratePerKw() == before.feeratePerKw()) {
+            int beforePerKw, LimitContext context) {
+        if (next.feeratePerKw() == beforePerKw) {
             return Optional.empty();
         }
-        if (next.feeratePerKw() < before.feeratePerKw()) {
-            return next.feeratePerKw() < lowestFeerate(commitments, link, before.feeratePerKw(), context)
+        String rate = "feerate_per_kw " + next.feeratePerKw();
+        if (next.feeratePerKw() < beforePerKw) {
+            return next.feeratePerKw() < lowestFeerate(commitments, link, beforePerKw, context)
                     ? Optional.of("a commitment at " + rate + " would not be relayed, or not confirm in time")
                     : Optional.empty();
         }
@@ -271,12 +281,8 @@ public final class Limits {
         // that they are paid for well enough.
         long leftMsat = next.toOtherMsat() - (commitments.params().format().htlcPaysFee()
                 ? next.feesMsat(1, 0) : next.feesWithoutHoldersHtlcsMsat());
-        if (leftMsat < 0 || Math.max(leftMsat, next.toHolderMsat()) < highestDustMsat(commitments.params())) {
-            return Optional.of("the funder cannot pay " + rate);
-        }
-        return takesTooMuchOfSigned(commitments, link, context)
-                || crossesTooMuch(commitments, link.proposed(), next.feeratePerKw(), context)
-                ? Optional.of(rate + " turns too much value into dust and fees") : Optional.empty();
+        return leftMsat < 0 || Math.max(leftMsat, next.toHolderMsat()) < highestDustMsat(commitments.params())
+                ? Optional.of("the funder cannot pay " + rate) : Optional.empty();
     }
 
     /** HTLCs that are signed with the rate are not taken on yet: they are judged at it, and failed if too many. */

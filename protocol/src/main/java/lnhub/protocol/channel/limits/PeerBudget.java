@@ -89,7 +89,7 @@ final class PeerBudget {
         boolean dust = next.isDust(asked.amountMsat());
         // Whoever has nothing else there may take the last place.
         return own > 1 && own > TIMES_FREE * (slots - all)
-                || own > 1 && dust && ownDustMsat > TIMES_FREE * (policy.maxDustExposureMsat() - next.dustMsat())
+                || own > 1 && dust && ownDustMsat > TIMES_FREE * (policy.maxDustExposureMsat() - next.feeExposureMsat())
                 || own > 1 && asked.amountMsat() < smallBelowMsat
                         && ownSmallMsat > TIMES_FREE * (policy.maxDustExposureMsat() - smallMsat)
                 || severalPayments && ownOutputs > 1 && !dust

@@ -202,7 +202,8 @@ class AddingTest {
     @Test
     void tooMuchDustIsNotOffered() {
         TestNode alice = new TestNode(0);
-        alice.policy = Records.with(ChannelPolicy.DEFAULT, "maxDustExposureMsat", 500_000L);
+        // The commitment's fee is 1,124 sat, and 172 sat more for an output.
+        alice.policy = Records.with(ChannelPolicy.DEFAULT, "maxDustExposureMsat", 1_624_000L);
         Pair dusty = new Pair(alice, new TestNode(1), 0).opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT,
                 Pair.CAPACITY_SAT * 500);
         dusty.pay(dusty.alice, 1, 300_000);
@@ -216,7 +217,7 @@ class AddingTest {
     @Test
     void tooMuchDustIsFailedBack() {
         TestNode bob = new TestNode(1);
-        bob.policy = Records.with(ChannelPolicy.DEFAULT, "maxDustExposureMsat", 500_000L);
+        bob.policy = Records.with(ChannelPolicy.DEFAULT, "maxDustExposureMsat", 1_624_000L);
         Pair dusty = new Pair(new TestNode(0), bob, 0).opened(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT,
                 Pair.CAPACITY_SAT * 500);
         dusty.pay(dusty.alice, 1, 300_000);

@@ -76,7 +76,7 @@ class GreedyPeerTest {
         pair.alice.propose(new Update.Fee(27_000));
         pair.exchange();
         assertThat(pair.bob.commitments().feeratePerKw()).isEqualTo(1_000);
-        assertThat(pair.bob.state()).isInstanceOf(OnChain.class);
+        assertThat(pair.bob.state()).isInstanceOf(Normal.class);
     }
 
     /** It has us offer HTLCs, and raises the rate before it revokes for them: they are in no commitment of ours yet. */
@@ -118,6 +118,7 @@ class GreedyPeerTest {
     void dustKeepsNoOtherPaymentAway() {
         Pair pair = Pair.open(CommitmentFormat.ANCHORS, 10_000_000, 5_000_000_000L);
         pair.hold = true;
+        pair.alice.node.policy = Records.with(ChannelPolicy.DEFAULT, "maxDustExposureMsat", 2 * MOST_DUST_MSAT);
         for (int payment = 1; payment <= 200; payment++) {
             pair.payUnchecked(pair.alice, payment, 350_000);
         }
@@ -171,6 +172,7 @@ class GreedyPeerTest {
         pair.bob.node.mempoolMinimum = MEMPOOL_MINIMUM;
         // A hub would not take on so many with so little to pay for them.
         pair.alice.node.policy = Records.with(ChannelPolicy.DEFAULT, "maxDustExposureMsat", Pair.CAPACITY_SAT * 1000);
+        pair.bob.node.policy = Records.with(ChannelPolicy.DEFAULT, "maxDustExposureMsat", 2 * MOST_DUST_MSAT);
         for (int payment = 1; payment <= 50; payment++) {
             pair.pay(pair.bob, payment, 10_000_000);
         }

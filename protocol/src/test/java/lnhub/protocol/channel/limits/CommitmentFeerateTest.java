@@ -158,7 +158,7 @@ class CommitmentFeerateTest {
             old.pay(old.bob, payment, 10_000_000);
         }
         old.bob.sign();
-        old.alice.tell(new Command.ChangeFeerate(100_000));
+        old.alice.tell(new Command.ChangeFeerate(50_000));
         old.exchange();
         assertThat(old.bob.state()).isInstanceOf(Normal.class);
         assertThat(old.bob.commitments().feeratePerKw()).as("not below what is signed: LDK would close")

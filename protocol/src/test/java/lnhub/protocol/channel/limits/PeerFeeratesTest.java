@@ -84,6 +84,7 @@ class PeerFeeratesTest {
     @ValueSource(ints = {889_092, 888_800, -1, Integer.MIN_VALUE})
     void aRateThatLeavesNoOutputClosesTheChannel(int feeratePerKw) {
         Pair ours = Pair.open(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, 0);
+        ours.bob.node.policy = Records.with(ChannelPolicy.DEFAULT, "maxDustExposureMsat", Long.MAX_VALUE);
         ours.bob.receive(fee(ours, feeratePerKw));
         Expect.fails(ours.bob, new CommitmentSigned(ours.bob.commitments().params().channelId(),
                 Signature.wrap(new byte[Signature.SIZE]), List.of(), TlvStream.EMPTY), "cannot pay");
@@ -91,6 +92,7 @@ class PeerFeeratesTest {
 
     @Test
     void anEstimatorHasAGlitch() {
+        pair.bob.node.policy = FeeExposureTest.USUAL;
         lowersOrRaises(pair, 150_000);
         assertThat(pair.bob.commitments().feeratePerKw()).isEqualTo(150_000);
         lowersOrRaises(pair, 1_000);
@@ -131,6 +133,7 @@ class PeerFeeratesTest {
 
     @Test
     void lndTakesFrightAtAnUpdateFeeToo() {
+        pair.alice.node.policy = Records.with(ChannelPolicy.DEFAULT, "maxDustExposureMsat", 5_000_000_000L);
         pair.hold = true;
         for (int payment = 1; payment <= 40; payment++) {
             pair.pay(pair.bob, payment, 1_000_000);
@@ -151,7 +154,7 @@ class PeerFeeratesTest {
         chained.pair.exchange();
         chained.pair.alice.propose(new Update.Fee(100_000));
         chained.pair.exchange();
-        assertThat(chained.pair.bob.state()).as("it fails the channel").isInstanceOf(OnChain.class);
+        assertThat(chained.pair.bob.sent(Warning.class)).isNotEmpty();
         assertThat(chained.pair.bob.commitments().feeratePerKw()).isLessThan(100_000);
         chained.alice.tell(new Command.ForceClose("attack"));
         chained.mine(120);
@@ -180,6 +183,7 @@ class PeerFeeratesTest {
     @Test
     void eclairRaisesTheRateWhileWeOfferMoreThanItCanPayFor() {
         Pair poor = Pair.open(CommitmentFormat.ANCHORS, Pair.CAPACITY_SAT, Pair.CAPACITY_SAT * 1000 - 50_000_000);
+        poor.bob.node.policy = FeeExposureTest.USUAL;
         poor.hold = true;
         poor.pay(poor.alice, 1, 1_000_000);
         poor.alice.sign();

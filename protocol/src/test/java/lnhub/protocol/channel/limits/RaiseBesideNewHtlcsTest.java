@@ -24,6 +24,7 @@ class RaiseBesideNewHtlcsTest {
         pair.checksTransactions = false;
         pair.hold = true;
         pair.bob.node.feeratePerKw = estimatePerKw;
+        pair.bob.node.policy = FeeExposureTest.USUAL;
 
         pair.alice.propose(new Update.Fee(RAISED_PER_KW));
         if (!together) {

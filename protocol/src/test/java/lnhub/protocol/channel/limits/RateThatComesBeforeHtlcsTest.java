@@ -63,6 +63,8 @@ class RateThatComesBeforeHtlcsTest {
     /** She lowers it in Bob's commitment just before her HTLCs are committed, and keeps her own at the high rate. */
     @Test
     void dustCountsInTheCommitmentThatThePeerHasNotRevoked() {
+        // At a rate that is far above his estimate he would not sign for so much dust at all.
+        pair.bob.node.feeratePerKw = 50_000;
         raiseTo(100_000);
         for (int payment = 1; payment <= HTLCS; payment++) {
             pair.payUnchecked(pair.alice, payment, 60_000_000);

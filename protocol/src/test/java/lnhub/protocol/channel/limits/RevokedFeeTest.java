@@ -31,6 +31,7 @@ class RevokedFeeTest {
     private final Pair pair = Pair.open(CommitmentFormat.ANCHORS, CAPACITY_SAT, 0);
 
     private static void changeFeerate(Pair of, int feeratePerKw) {
+        of.bob.node.policy = Records.with(of.bob.node.policy, "maxDustExposureMsat", 500_000_000L);
         of.alice.entity.link = of.alice.entity.link.proposing(new Update.Fee(feeratePerKw));
         of.bob.receive(PeerFeeratesTest.fee(of, feeratePerKw));
         of.alice.sign();
