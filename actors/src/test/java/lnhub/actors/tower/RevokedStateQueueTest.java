@@ -14,8 +14,22 @@ class RevokedStateQueueTest {
     private final RevokedStateQueue queue = new RevokedStateQueue(8);
 
     private static RevokedState state(long peerSat) {
-        return new RevokedState(TestStates.params(1), TestStates.output(1), 0,
+        return state(1, peerSat);
+    }
+
+    private static RevokedState state(int channel, long peerSat) {
+        return new RevokedState(TestStates.params(channel), TestStates.output(channel), 0,
                 new CommitmentSpec(peerSat * 1000, 0, 253, List.of()), Bytes32.ZEROES);
+    }
+
+    @Test
+    void whenFullTheChannelWithMostStatesLoses() {
+        queue.add(state(2, 1), false);
+        LongStream.of(700, 900, 800).forEach(sat -> queue.add(state(1, sat), false));
+
+        RevokedStateQueue.Batch batch = queue.takeAll();
+        assertThat(batch.entries()).extracting(entry -> entry.state().peerSat()).containsExactlyInAnyOrder(1L, 900L);
+        assertThat(batch.dropped()).isEqualTo(2);
     }
 
     @Test

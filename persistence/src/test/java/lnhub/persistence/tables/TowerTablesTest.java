@@ -42,7 +42,11 @@ class TowerTablesTest {
     }
 
     private static List<TowerBacklog.State> states(long... peerSat) {
-        return LongStream.of(peerSat).mapToObj(sat -> new TowerBacklog.State(FIRST, sat, 5, Bytes.fromHex("01")))
+        return states(FIRST, peerSat);
+    }
+
+    private static List<TowerBacklog.State> states(ChannelRef channel, long... peerSat) {
+        return LongStream.of(peerSat).mapToObj(sat -> new TowerBacklog.State(channel, sat, 5, Bytes.fromHex("01")))
                 .toList();
     }
 
@@ -71,6 +75,24 @@ class TowerTablesTest {
             backlog.remove(backlog.first(1));
             backlog.add(states(1), Map.of(), 0, 400);
             assertThat(peerSat(backlog)).containsExactly(40L, 20L, 1L);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void channelsTakeTurnsAndTheOneWithMostRowsLosesFirst(Dialect dialect) throws SQLException {
+        try (HikariDataSource tables = tables(dialect)) {
+            new TowerBacklog(tables, "a", 6).add(states(FIRST, 910, 920, 930, 940, 950, 960), Map.of(), 0, 0);
+            TowerBacklog backlog = new TowerBacklog(tables, "a", 6);
+            backlog.add(states(SECOND, 1, 2), Map.of(), 0, 0);
+            backlog.add(states(FIRST, 970), Map.of(), 0, 0);
+            assertThat(peerSat(backlog)).containsExactly(970L, 2L, 960L, 1L, 950L, 940L);
+            assertThat(new TowerCounts(tables).totals().dropped()).isEqualTo(3);
+
+            // A tower that takes one state at a time, while the first channel goes on.
+            backlog.remove(backlog.first(1));
+            backlog.add(states(FIRST, 980), Map.of(), 0, 0);
+            assertThat(peerSat(backlog)).containsExactly(2L, 980L, 1L, 960L, 950L, 940L);
         }
     }
 

@@ -40,7 +40,7 @@ public record RevokedState(ChannelParams params, FundingOutput funding, long num
                         before.on(funding).spec(View.REMOTE), secret)).toList();
     }
 
-    /** The peer's balance in it, before fees: what it would gain most from is sent first and dropped last. */
+    /** The peer's balance in it, before fees: of a channel's states the highest is sent first and dropped last. */
     public long peerSat() {
         return spec.toHolderMsat() / 1000;
     }
