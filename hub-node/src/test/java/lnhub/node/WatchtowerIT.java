@@ -110,6 +110,13 @@ class WatchtowerIT {
                 "remove " + tower.uri(), "last address", "tower " + alice.nodeId().toHex(), "tower not found")
                 .forEach((line, error) -> assertThat(cli.run("wtclient " + line).err()).contains(error));
 
+        String port = ":" + tower.address().port();
+        ask("add " + key + "@LOCALHOST" + port);
+        ask("add " + key + "@LocalHost" + port);
+        assertThat(ask("tower " + key).path("addresses")).hasSize(2);
+        ask("remove " + key + "@localhost" + port);
+        assertThat(ask("tower " + key).path("addresses")).hasSize(1);
+
         ask("remove " + key);
         assertThat(ask("towers").at("/towers/0/session_info/0/active_session_candidate").asBoolean(true)).isFalse();
         Bytes unwatched = pay();

@@ -15,6 +15,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.Features;
+import lnhub.protocol.wire.HostNames;
 import lnhub.protocol.wire.OpenChannel;
 
 /** What a peer entity receives. */
@@ -171,6 +172,10 @@ public sealed interface PeerCommand {
     }
 
     record Address(String host, int port) {
+        public Address {
+            host = HostNames.canonical(host);
+        }
+
         public static Address of(InetSocketAddress remote) {
             return new Address(remote.getHostString(), remote.getPort());
         }

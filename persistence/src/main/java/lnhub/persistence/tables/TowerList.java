@@ -1,5 +1,6 @@
 package lnhub.persistence.tables;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
@@ -31,6 +32,7 @@ public final class TowerList {
     /** Adds the address, and makes the tower active. */
     public void add(PublicKey id, String host, int port) throws SQLException {
         Sql.transaction(dataSource, connection -> {
+            delete(connection, id, host, port);
             Sql.put(connection, TABLE, id.unsafeArray(), host, port, true);
             return Sql.update(connection, "UPDATE tower SET active = TRUE WHERE tower_id = ?", id.unsafeArray());
         });
@@ -49,7 +51,12 @@ public final class TowerList {
     }
 
     public void removeAddress(PublicKey id, String host, int port) throws SQLException {
-        Sql.transaction(dataSource, connection -> Sql.update(connection,
-                "DELETE FROM tower WHERE tower_id = ? AND host = ? AND port = ?", id.unsafeArray(), host, port));
+        Sql.transaction(dataSource, connection -> delete(connection, id, host, port));
+    }
+
+    /** Earlier releases stored a host as it was typed, and so perhaps several times. */
+    private static int delete(Connection connection, PublicKey id, String host, int port) throws SQLException {
+        return Sql.update(connection, "DELETE FROM tower WHERE tower_id = ? AND LOWER(host) = LOWER(?) AND port = ?",
+                id.unsafeArray(), host, port);
     }
 }

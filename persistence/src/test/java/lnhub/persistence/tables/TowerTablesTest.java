@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -93,6 +94,20 @@ class TowerTablesTest {
             backlog.remove(backlog.first(1));
             backlog.add(states(FIRST, 980), Map.of(), 0, 0);
             assertThat(peerSat(backlog)).containsExactly(2L, 980L, 1L, 960L, 950L, 940L);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void hostsThatWereStoredInSeveralSpellingsAreOneAddress(Dialect dialect) throws SQLException {
+        try (HikariDataSource tables = tables(dialect); Connection connection = tables.getConnection()) {
+            for (String host : List.of("LOCALHOST", "LocalHost", "A.ONION", "a.onion")) {
+                Sql.update(connection, "INSERT INTO tower VALUES (?, ?, 9911, TRUE)", TOWER.unsafeArray(), host);
+            }
+            TowerList list = new TowerList(tables);
+            list.removeAddress(TOWER, "localhost", 9911);
+            list.add(TOWER, "a.onion", 9911);
+            assertThat(list.all()).containsExactly(new TowerList.Row(TOWER, "a.onion", 9911, true));
         }
     }
 
