@@ -18,6 +18,7 @@ import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.kit.AnchorChild;
 import lnhub.protocol.channel.kit.Entity;
+import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Ledgerbook;
 import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Records;
@@ -31,6 +32,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ClosingSigned;
+import lnhub.protocol.wire.Warning;
 
 /**
  * The simulation on a chain: blocks are mined, now and then undone, channels are closed by force. One node may be an
@@ -357,6 +359,11 @@ public class ChainSimulation extends Simulation {
     void perform(SimNode node, Entity entity, Effect effect, boolean connected) {
         if (effect instanceof Effect.SendBinding send && send.message() instanceof ClosingSigned proposal) {
             limits.check(entity, proposal);
+        }
+        // The raiser has earned it, and it ends with the connection.
+        if (effect instanceof Effect.Send(Warning warning) && adversary == Adversary.RAISER
+                && cableOf(node, entity.ref()).has(villain) && Expect.text(warning).contains("dust and fees")) {
+            return;
         }
         super.perform(node, entity, effect, connected);
     }

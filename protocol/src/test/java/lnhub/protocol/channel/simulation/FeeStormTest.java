@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Random;
 import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Command;
@@ -17,6 +18,7 @@ import lnhub.protocol.channel.forwarding.CommitmentFeerate;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.Records;
 import lnhub.protocol.channel.kit.TransactionCheck;
 import lnhub.protocol.channel.limits.FeeExposure;
 import lnhub.protocol.claims.ChainTransaction;
@@ -37,9 +39,20 @@ class FeeStormTest {
     private static final long CAPACITY_SAT = 3_000_000;
     /** Without anchors, an HTLC below it has no output at the highest rate. */
     private static final long DUST_IN_A_STORM_MSAT = 70_000_000;
+    /** The peer's mempool may ask for more than three times our estimate. */
+    private static final Command.Close AT_ANY_RATE = new Command.Close(OptionalInt.empty(), OptionalInt.of(150_000));
 
     private static int feerate(Random random) {
         return (int) (LOWEST * Math.exp(random.nextDouble() * Math.log(500)));
+    }
+
+    /** With the default of max-dust-exposure-sat. */
+    private static Pair open(CommitmentFormat format, long capacitySat, long pushMsat) {
+        Pair pair = Pair.open(format, capacitySat, pushMsat);
+        for (End end : List.of(pair.alice, pair.bob)) {
+            end.node.policy = Records.with(end.node.policy, "maxDustExposureMsat", FeeExposure.TOLERATED_MSAT);
+        }
+        return pair;
     }
 
     private static void requireHealthy(Pair pair) {
@@ -91,7 +104,7 @@ class FeeStormTest {
     /** Without anchors each HTLC transaction pays the rate too: a peer does not let us take that much of its own. */
     @Example
     void nobodyProposesARateThatCostsAllHtlcsTooMuch() {
-        Pair pair = Pair.open(CommitmentFormat.STATIC_REMOTE_KEY, CAPACITY_SAT, CAPACITY_SAT * 100);
+        Pair pair = open(CommitmentFormat.STATIC_REMOTE_KEY, CAPACITY_SAT, CAPACITY_SAT * 100);
         pair.hold = true;
         for (int i = 0; i < 12; i++) {
             pair.pay(pair.alice, i, 100_000_000);
@@ -107,7 +120,7 @@ class FeeStormTest {
     /** What the peer has added costs the less the lower the rate is: it falls whatever there is. */
     @Example
     void theRateFallsThoughItIsStillDearForAllHtlcs() {
-        Pair pair = Pair.open(CommitmentFormat.STATIC_REMOTE_KEY, 4 * CAPACITY_SAT, 4 * CAPACITY_SAT * 800);
+        Pair pair = open(CommitmentFormat.STATIC_REMOTE_KEY, 4 * CAPACITY_SAT, 4 * CAPACITY_SAT * 800);
         pair.hold = true;
         pair.checksTransactions = false;
         pair.alice.node.feeratePerKw = 15_000;
@@ -131,7 +144,7 @@ class FeeStormTest {
     void aFunderMaySpendAllButItsReserve(@ForAll long seed) {
         Random random = new Random(seed);
         long capacitySat = 20_000 + random.nextInt(400_000);
-        Pair pair = Pair.open(CommitmentFormat.ANCHORS, capacitySat, (long) (capacitySat * 850 * random.nextDouble()));
+        Pair pair = open(CommitmentFormat.ANCHORS, capacitySat, (long) (capacitySat * 850 * random.nextDouble()));
         pair.checksTransactions = false;
         for (int step = 0; step < 300; step++) {
             End end = random.nextBoolean() ? pair.alice : pair.bob;
@@ -227,8 +240,8 @@ class FeeStormTest {
             }
         }
         pair.reconnect();
-        if (pair.alice.state() instanceof Normal) {
-            pair.alice.tell(new Command.Close());
+        if (!isClosing(pair.alice)) {
+            pair.alice.tell(AT_ANY_RATE);
         }
         for (int tick = 0; tick < 300 && !(isClosing(pair.alice) && isClosing(pair.bob)); tick++) {
             pair.exchange();
@@ -296,7 +309,7 @@ class FeeStormTest {
             }
         }
         pair.reconnect();
-        pair.alice.tell(new Command.Close());
+        pair.alice.tell(AT_ANY_RATE);
         for (int tick = 0; tick < 300 && !(isClosing(pair.alice) && isClosing(pair.bob)); tick++) {
             pair.exchange();
             pair.alice.node.nowMs += 60_000;
