@@ -360,9 +360,10 @@ public class ChainSimulation extends Simulation {
         if (effect instanceof Effect.SendBinding send && send.message() instanceof ClosingSigned proposal) {
             limits.check(entity, proposal);
         }
-        // The raiser has earned it, and it ends with the connection.
+        // Every new connection would end over the same update_fee, so the raiser stays away from now on.
         if (effect instanceof Effect.Send(Warning warning) && adversary == Adversary.RAISER
                 && cableOf(node, entity.ref()).has(villain) && Expect.text(warning).contains("dust and fees")) {
+            silence();
             return;
         }
         super.perform(node, entity, effect, connected);
