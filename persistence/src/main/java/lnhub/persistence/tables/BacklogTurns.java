@@ -49,7 +49,8 @@ final class BacklogTurns {
         if (total <= limit) {
             return lost;
         }
-        PriorityQueue<ChannelRef> longest = new PriorityQueue<>(Comparator.comparingLong(channel -> -rows.get(channel)));
+        PriorityQueue<ChannelRef> longest =
+                new PriorityQueue<>(Comparator.comparingLong(channel -> -rows.get(channel)));
         longest.addAll(rows.keySet());
         while (total > limit) {
             ChannelRef channel = longest.remove();

@@ -12,9 +12,9 @@ import lnhub.protocol.channel.commitment.Update;
 /**
  * Keeps our commitment relayable when HTLCs cross. Each side checks the funder's balance only against the HTLCs that it
  * knows of (BOLT 2, "Adding an HTLC"), so the funder can spend what the fundee's HTLCs count on, and any sender can
- * route both at once. Signed HTLCs cannot be taken back, and {@link Limits#checkSigned} fails the channel rather than accept
- * a commitment that no mempool takes (BOLT 3, "Fee Payment"). So we offer only what leaves the minimum feerate paid
- * for in the worst case, out of the funder's reserve if need be.
+ * route both at once. Signed HTLCs cannot be taken back, and {@link Limits#checkSigned} fails the channel rather than
+ * accept a commitment that no mempool takes (BOLT 3, "Fee Payment"). So we offer only what leaves the minimum feerate
+ * paid for in the worst case, out of the funder's reserve if need be.
  */
 public final class CrossingBuffer {
     private CrossingBuffer() {
