@@ -75,8 +75,7 @@ public record CloseCpfp(Closing state) {
                         ChildTransaction.of(close, unconfirmed(close), state.funded().params().closeScript(), perKw))
                 .filter(child -> isWorthIt(close, ChainTransaction.parse(child), link, context));
         // Who asks for haste with a small budget must not get less than who asks for nothing.
-        return Stream.concat(haste.flatMap(wanted -> hastyChild(wanted, dayPerKw)).stream(), usual.stream())
-                .min(Comparator.comparingLong(child -> ChainTransaction.parse(child).outputs().getFirst().amountSat()))
+        return dearer(haste.flatMap(wanted -> hastyChild(wanted, dayPerKw)), usual)
                 .map(child -> new Publication(child, Optional.of(state.transaction()), true))
                 .map(Effect.PublishClaimAgain::new).stream().toArray(Effect.Unbinding[]::new);
     }
@@ -118,12 +117,23 @@ public record CloseCpfp(Closing state) {
     /**
      * The one that an operator asks for, without its witness.
      *
-     * @param dayPerKw what confirms within a day, see {@link FeePolicy#lowestPerKw}: it is no cheaper than that
+     * @param dayPerKw what confirms within a day, see {@link FeePolicy#lowestPerKw}: it is no cheaper than that, as
+     *     far as half of our output pays for it
      */
     public Optional<Bytes> hastyChild(Command.Hasten wanted, int dayPerKw) {
         ChainTransaction close = ChainTransaction.parse(state.transaction());
-        return ChildTransaction.hasty(close, unconfirmed(close), state.funded().params().closeScript(),
-                Math.max(wanted.feeratePerKw(), dayPerKw), wanted.budgetSat());
+        Bytes script = state.funded().params().closeScript();
+        long ownSat = close.outputs().stream().filter(output -> output.scriptPubkey().equals(script))
+                .mapToLong(TransactionOutput::amountSat).max().orElse(0);
+        return dearer(
+                ChildTransaction.hasty(close, unconfirmed(close), script, wanted.feeratePerKw(), wanted.budgetSat()),
+                ChildTransaction.hasty(close, unconfirmed(close), script, dayPerKw,
+                        Math.min(wanted.budgetSat(), ownSat / 2)));
+    }
+
+    private static Optional<Bytes> dearer(Optional<Bytes> one, Optional<Bytes> other) {
+        return Stream.concat(one.stream(), other.stream())
+                .min(Comparator.comparingLong(child -> ChainTransaction.parse(child).outputs().getFirst().amountSat()));
     }
 
     private ClaimRequest.Unconfirmed unconfirmed(ChainTransaction close) {

@@ -291,6 +291,17 @@ class ClosingFeesTest {
         assertThat(childsFeeSat()).as("the budget").isBetween(19_900L, 20_000L);
     }
 
+    /** The operator has named a low rate and a large budget, and then a day costs more than our output has. */
+    @Test
+    void aRateThatWasNotAskedForTakesAtMostHalfOfOurOutput() {
+        pair.alice.tell(new Command.Close());
+        pair.exchange();
+        pair.alice.node.feeratePerKw = 1_000_000;
+        pair.alice.node.dayPerKw = 1_000_000;
+        pair.alice.tell(new Command.Hasten(10_000, Pair.CAPACITY_SAT));
+        assertThat(childsFeeSat()).isBetween(249_000L, 250_000L);
+    }
+
     private long childsFeeSat() {
         ChainTransaction child = ChainTransaction.parse(
                 pair.alice.last(Effect.PublishClaimAgain.class).orElseThrow().publication().transaction());
