@@ -20,8 +20,8 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not follow the chain."
           action: >-
-            Look whether its bitcoind runs, answers and has caught up, and whether the log names a call that its
-            rpcwhitelist lacks. The hub forwards less and less meanwhile, and
+            Look whether its bitcoind runs, answers, has peers and has caught up, and whether the log names a call that
+            its rpcwhitelist lacks, or -privatebroadcast. The hub forwards less and less meanwhile, and
             nothing any more after hub.chain.longest-outage-minutes.
 
       - alert: HubChainBehind

@@ -26,7 +26,8 @@ public interface BlockListener {
     /**
      * The chain has been asked just now and has no block that this listener was not told of. Comes again and again.
      *
-     * @param recent whether its last block is: else bitcoind lacks those of an outage, or our clock is wrong
+     * @param recent whether its last block is the network's: else bitcoind has no peers or lacks the blocks of an
+     *     outage, or our clock is wrong
      */
     default void upToDate(boolean recent) {
     }

@@ -24,6 +24,11 @@ public interface Chain extends AutoCloseable {
         return false;
     }
 
+    /** Whether the full node had no peers when a listener was last up to date. Does not block. */
+    default boolean lacksPeers() {
+        return false;
+    }
+
     /**
      * Every block from {@code fromHeight} (inclusive) on, and what follows for ever. A height that is not reached yet
      * is waited for.

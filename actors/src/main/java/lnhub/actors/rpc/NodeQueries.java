@@ -49,7 +49,7 @@ final class NodeQueries {
     CompletionStage<NodeInfo> info() {
         Tip tip = services.chain().view().tip();
         CompletionStage<Boolean> synced = services.chain().blocks().tip()
-                .thenApply(best -> best.height() <= tip.height())
+                .thenApply(best -> best.height() <= tip.height() && !services.chain().blocks().lacksPeers())
                 .exceptionallyCompose(failure -> StageFailure.cause(failure) instanceof ChainException
                         ? CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(failure));
         CompletionStage<Chainside> chainside = synced.thenCombine(blockTime(tip), Chainside::new);

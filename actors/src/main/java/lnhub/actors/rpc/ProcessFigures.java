@@ -107,7 +107,10 @@ final class ProcessFigures implements FiguresApi {
 
     private ChainFigures chain() {
         ChainView view = services.chain().view();
-        return new ChainFigures(view.height(), lastBlock, view.reliableAt(services.chain().blocks()), view.audience());
+        // The alert need not wait for the silence to grow where its cause is known.
+        Instant heard = services.chain().blocks().lacksPeers() ? Instant.EPOCH
+                : view.reliableAt(services.chain().blocks());
+        return new ChainFigures(view.height(), lastBlock, heard, view.audience());
     }
 
     @Override

@@ -54,6 +54,7 @@ final class FakeChain implements Chain {
     volatile CompletionStage<Void> fetched = CompletableFuture.completedFuture(null);
     volatile int prunedBelow = Integer.MIN_VALUE;
     volatile boolean forbidsClaims;
+    volatile boolean lacksPeers;
 
     FakeChain with(int height, ChainTransaction... transactions) {
         blocks.put(height, new Block(height, TestStates.bytes32(height % 100), TestStates.bytes32(1), 1_700_000_000L
@@ -73,6 +74,11 @@ final class FakeChain implements Chain {
     @Override
     public boolean forbidsClaims() {
         return forbidsClaims;
+    }
+
+    @Override
+    public boolean lacksPeers() {
+        return lacksPeers;
     }
 
     @Override

@@ -13,4 +13,13 @@ class ForbiddenClaimsInTheFiguresTest extends HubFixture {
         hub.chain.forbidsClaims = true;
         assertThat(hub.api.figures().now().chain().heard()).isBefore(well.minusSeconds(600));
     }
+
+    @Test
+    void soDoesOneWithoutPeersAndTheNodeIsNotSynced() {
+        Instant well = hub.api.figures().now().chain().heard();
+        assertThat(hub.api.info().toCompletableFuture().join().syncedToChain()).isTrue();
+        hub.chain.lacksPeers = true;
+        assertThat(hub.api.figures().now().chain().heard()).isBefore(well.minusSeconds(600));
+        assertThat(hub.api.info().toCompletableFuture().join().syncedToChain()).isFalse();
+    }
 }

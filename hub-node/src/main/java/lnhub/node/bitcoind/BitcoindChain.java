@@ -151,6 +151,11 @@ public final class BitcoindChain implements Chain {
     }
 
     @Override
+    public boolean lacksPeers() {
+        return node.lacksPeers();
+    }
+
+    @Override
     public CompletionStage<Tip> tip() {
         return answer(node::tip);
     }

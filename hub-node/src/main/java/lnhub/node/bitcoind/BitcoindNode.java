@@ -27,6 +27,7 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
+import org.bitcoinj.base.BitcoinNetwork;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +53,7 @@ final class BitcoindNode implements AutoCloseable {
     private volatile boolean verified;
     private volatile Tip lastBest;
     private volatile int version;
+    private volatile boolean lacksPeers;
 
     /**
      * A block's header as the active chain has it.
@@ -67,7 +69,7 @@ final class BitcoindNode implements AutoCloseable {
         this.config = config;
         this.rpc = new BitcoindRpc(config);
         this.estimates = new FeeEstimates(config, rpc);
-        this.whitelist = new RpcWhitelist(rpc);
+        this.whitelist = new RpcWhitelist(rpc, () -> version);
     }
 
     JsonNode ask(String method, Object... params) throws InterruptedException {
@@ -77,8 +79,7 @@ final class BitcoindNode implements AutoCloseable {
     private JsonNode ask(Duration longer, String method, Object... params) throws InterruptedException {
         try {
             if (!verified) {
-                version = new BitcoindCheck(config, rpc).verify();
-                verified = true;
+                verify();
             }
             return rpc.call(longer, method, params);
         } catch (ChainException failed) {
@@ -86,6 +87,17 @@ final class BitcoindNode implements AutoCloseable {
             whitelist.doubt();
             throw failed;
         }
+    }
+
+    /** A running hub goes on with -privatebroadcast, as with a forbidden call: it still has channels to enforce. */
+    private void verify() throws InterruptedException {
+        int found = new BitcoindCheck(config, rpc).verify();
+        boolean first = version == 0;
+        if (first && PrivateBroadcastCheck.isOn(rpc, found)) {
+            throw new ChainException(Kind.REFUSED, "bitcoind at " + config.uri() + " " + PrivateBroadcastCheck.PROBLEM);
+        }
+        version = found;
+        verified = true;
     }
 
     /** Empty when bitcoind answers with the error by which this method says that there is no such thing. */
@@ -110,6 +122,25 @@ final class BitcoindNode implements AutoCloseable {
         }
         JsonNode info = ask("getblockchaininfo");
         return info.path("headers").asInt() <= info.path("blocks").asInt() + 1;
+    }
+
+    /** Without peers it hears of no block and relays no claim, however recent its last block is. */
+    boolean checkPeers() throws InterruptedException {
+        boolean none = config.network() != BitcoinNetwork.REGTEST
+                && ask("getnetworkinfo").path("connections").asInt(1) == 0;
+        if (none && !lacksPeers) {
+            LOG.error("bitcoind at {} has no peers: it gets no blocks and relays no claims, which counts as an outage",
+                    config.uri());
+        } else if (!none && lacksPeers) {
+            LOG.info("bitcoind has peers again");
+        }
+        lacksPeers = none;
+        return !none;
+    }
+
+    /** At the last {@link #checkPeers}. */
+    boolean lacksPeers() {
+        return lacksPeers;
     }
 
     RpcWhitelist whitelist() {
@@ -292,8 +323,8 @@ final class BitcoindNode implements AutoCloseable {
      * When bitcoind refuses the package, its parts go out one by one: what is acceptable alone is then in the mempool,
      * as after submitpackage, and the reasons are those of {@link #publish}. Where both are refused the parent's is
      * told, unless bitcoind had looked at the child and found what no fee can mend, or that both together pay too
-     * little: a zero-fee parent alone always does. Only so does a child get in beside a peer's that has all the
-     * descendants allowed: submitpackage makes no room for one more.
+     * little: a zero-fee parent alone always does. Up to version 30, only so does a child get in beside a peer's that
+     * has all the descendants allowed: submitpackage has no CPFP carve-out.
      */
     Published publishPackage(Bytes parent, Bytes child) throws InterruptedException {
         Published together = submitPackage(parent, child);
@@ -350,7 +381,7 @@ final class BitcoindNode implements AutoCloseable {
     }
 
     FeeRates feeRates() throws InterruptedException {
-        return estimates.feeRates(loadedMempool());
+        return estimates.feeRates(loadedMempool(), knowsVersion());
     }
 
     static long sat(JsonNode bitcoin) {

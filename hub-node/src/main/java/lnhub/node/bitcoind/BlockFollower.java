@@ -164,7 +164,8 @@ final class BlockFollower implements Subscription {
         }
         saidOutdated = !recent;
         node.whitelist().look();
-        unlessClosed(() -> listener.upToDate(recent));
+        boolean hasPeers = node.checkPeers();
+        unlessClosed(() -> listener.upToDate(recent && hasPeers));
     }
 
     private void begin() throws InterruptedException, ExecutionException {

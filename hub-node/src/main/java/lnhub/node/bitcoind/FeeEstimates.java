@@ -31,6 +31,7 @@ final class FeeEstimates {
     /** A miner who has not checked the last block yet mines an empty one, whatever waits: it says nothing. */
     private static final int EMPTY = -1;
     private static final int PER_KW_OF_SAT_PER_VB = 250;
+    private static final int TWO_ESTIMATORS_VERSION = 320_000;
 
     private final BitcoindConfig config;
     private final BitcoindRpc rpc;
@@ -43,12 +44,12 @@ final class FeeEstimates {
         this.rpc = rpc;
     }
 
-    /** @param info of its mempool */
-    FeeRates feeRates(JsonNode info) throws InterruptedException {
+    /** @param info of its mempool @param version bitcoind's, in its own numbering */
+    FeeRates feeRates(JsonNode info, int version) throws InterruptedException {
         int minimum = Math.max(perKw(info.path("mempoolminfee")), perKw(info.path("minrelaytxfee")));
         NavigableMap<Integer, Integer> byTarget = new TreeMap<>();
         for (int target : TARGETS) {
-            JsonNode feerate = rpc.call("estimatesmartfee", target).path("feerate");
+            JsonNode feerate = estimateSmartFee(target, version).path("feerate");
             Optional<Integer> estimate = feerate.isNumber() ? Optional.of(perKw(feerate))
                     : config.fees().fallback().map(guess -> guess.perKw(info.path("bytes").asLong()));
             estimate.ifPresent(perKw -> byTarget.put(target, perKw));
@@ -59,6 +60,16 @@ final class FeeEstimates {
         FullBlocks last = lastBlocks();
         byTarget.replaceAll((target, perKw) -> config.fees().bounded(Math.max(perKw, last.leastWithin(target))));
         return new FeeRates(byTarget, minimum);
+    }
+
+    /**
+     * From version 32 on the default is the lower of two estimators. The one that reads the mempool ignores the target,
+     * and falls at once when that empties; a commitment must keep its feerate for longer. Older ones refuse the option.
+     */
+    private JsonNode estimateSmartFee(int target, int version) throws InterruptedException {
+        return version < TWO_ESTIMATORS_VERSION ? rpc.call("estimatesmartfee", target)
+                : rpc.call("estimatesmartfee", target, "economical",
+                        JsonNodeFactory.instance.objectNode().put("fee_rate_estimator", "block_policy"));
     }
 
     /** From bitcoin per 1000 virtual bytes to satoshi per 1000 weight units, rounded up. */

@@ -5,7 +5,7 @@ import java.util.Optional;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Published.Cause;
 
-/** What bitcoind's refusals of sendrawtransaction mean; its reasons are those of Bitcoin Core 22 to 31. */
+/** What bitcoind's refusals of sendrawtransaction mean; its reasons are those of Bitcoin Core 22 to 32. */
 public final class PublishError {
     private static final List<String> IN_MEMPOOL =
             List.of("txn-already-in-mempool", "txn-same-nonwitness-data-in-mempool");

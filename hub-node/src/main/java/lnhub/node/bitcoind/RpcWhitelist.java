@@ -1,13 +1,15 @@
 package lnhub.node.bitcoind;
 
 import java.util.List;
+import java.util.function.IntSupplier;
 import lnhub.actors.chain.ChainException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Whether bitcoind lets us make the calls that enforce a channel. With an {@code rpcwhitelist} that lacks one of them
- * blocks come as ever, and it would show only when an HTLC is about to be lost. Any thread may ask.
+ * blocks come as ever, and it would show only when an HTLC is about to be lost. So it is after a restart with
+ * {@code -privatebroadcast}. Any thread may ask.
  */
 final class RpcWhitelist {
     private static final Logger LOG = LoggerFactory.getLogger(RpcWhitelist.class);
@@ -16,12 +18,15 @@ final class RpcWhitelist {
             "estimatesmartfee");
 
     private final BitcoindRpc rpc;
+    private final IntSupplier version;
     private volatile boolean doubted = true;
     private volatile boolean forbids;
     private String said = "";
 
-    RpcWhitelist(BitcoindRpc rpc) {
+    /** @param version bitcoind's, in its own numbering */
+    RpcWhitelist(BitcoindRpc rpc, IntSupplier version) {
         this.rpc = rpc;
+        this.version = version;
     }
 
     /** A call has failed: bitcoind may have been started with other settings. */
@@ -44,8 +49,21 @@ final class RpcWhitelist {
                     return;
                 }
             }
-            forbids = false;
-            said = "";
+            forbids = broadcastsPrivately();
+            said = forbids ? PrivateBroadcastCheck.PROBLEM : "";
+        }
+    }
+
+    private boolean broadcastsPrivately() throws InterruptedException {
+        try {
+            boolean on = PrivateBroadcastCheck.isOn(rpc, version.getAsInt());
+            if (on && !said.equals(PrivateBroadcastCheck.PROBLEM)) {
+                LOG.error("bitcoind {}. Until then this process forwards nothing new", PrivateBroadcastCheck.PROBLEM);
+            }
+            return on;
+        } catch (ChainException unanswered) {
+            doubt();
+            throw unanswered;
         }
     }
 

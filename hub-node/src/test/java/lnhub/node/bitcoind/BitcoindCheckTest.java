@@ -2,6 +2,7 @@ package lnhub.node.bitcoind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -35,8 +36,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BitcoindCheckTest {
     private static final String GENESIS = "00000008819873e925422c1ff0f99f7cc9bbb232af63a077a480a3633bee1ef6";
     private static final String SYNCED = info("signet", Duration.ZERO);
+    /** Answers that stand for the error "method not found", and for a call that rpcwhitelist lacks. */
+    private static final String UNKNOWN = "unknown";
+    private static final String FORBIDDEN = "forbidden";
 
     private final Map<String, String> answers = new ConcurrentHashMap<>();
+    /** Of the last call of each method. */
+    private final Map<String, String> params = new ConcurrentHashMap<>();
     private volatile String busyFor = "";
     private final Semaphore headersAsked = new Semaphore(0);
     private HttpServer server;
@@ -70,12 +76,15 @@ class BitcoindCheckTest {
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            String method = new ObjectMapper().readTree(exchange.getRequestBody()).path("method").asText();
-            if (method.equals(busyFor)) {
-                exchange.sendResponseHeaders(503, -1);
+            JsonNode call = new ObjectMapper().readTree(exchange.getRequestBody());
+            String method = call.path("method").asText();
+            params.put(method, call.path("params").toString());
+            if (method.equals(busyFor) || FORBIDDEN.equals(answers.get(method))) {
+                exchange.sendResponseHeaders(method.equals(busyFor) ? 503 : 403, -1);
                 return;
             }
-            byte[] body = ("{\"result\":" + answers.get(method) + ",\"error\":null}").getBytes(StandardCharsets.UTF_8);
+            byte[] body = (UNKNOWN.equals(answers.get(method)) ? "{\"error\":{\"code\":-32601,\"message\":\"no\"}}"
+                    : "{\"result\":" + answers.get(method) + ",\"error\":null}").getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             headersAsked.release(method.equals("getblockheader") ? 1 : 0);
@@ -211,6 +220,80 @@ class BitcoindCheckTest {
         failsWith(chain.unconfirmedSpends(funding), Kind.BUSY, "still loads its mempool");
         answers.put("getmempoolinfo", "{\"loaded\":true}");
         assertThat(chain.unconfirmedSpends(funding).toCompletableFuture().join()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        310100 | [1008]
+        320000 | [1008,"economical",{"fee_rate_estimator":"block_policy"}]
+        330000 | [1008,"economical",{"fee_rate_estimator":"block_policy"}]
+        """)
+    void estimatesAreThoseOfTheBlockPolicy(int version, String asked) {
+        answers.put("getnetworkinfo", "{\"version\":" + version + "}");
+        answers.put("getprivatebroadcastinfo", UNKNOWN);
+        answers.put("getmempoolinfo", "{\"mempoolminfee\":0.00001,\"minrelaytxfee\":0.00001}");
+        answers.put("estimatesmartfee", "{\"feerate\":0.0004}");
+        assertThat(chain.feeRates().toCompletableFuture().join().within(1008)).isEqualTo(10_000);
+        assertThat(params).containsEntry("estimatesmartfee", asked);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        320000 | {"transactions":[]}   | true
+        320000 | unknown               | false
+        320000 | forbidden             | false
+        310000 | {"transactions":[{}]} | true
+        310000 | {"transactions":[]}   | false
+        """)
+    void privateBroadcastIsRefusedAtTheStart(int version, String info, boolean refused) {
+        answers.put("getnetworkinfo", "{\"version\":" + version + "}");
+        answers.put("getprivatebroadcastinfo", info);
+        if (refused) {
+            failsWith(Kind.REFUSED, "runs with -privatebroadcast");
+        } else {
+            assertThat(chain.tip()).succeedsWithin(Duration.ofMinutes(1));
+        }
+    }
+
+    @Test
+    void aRestartWithPrivateBroadcastStopsForwardsButNotBlocks() throws Exception {
+        answers.put("getnetworkinfo", "{\"version\":320000,\"connections\":8}");
+        answers.put("getprivatebroadcastinfo", UNKNOWN);
+        Recording heard = followed();
+        Recording.next(heard.upToDate);
+        assertThat(chain.forbidsClaims()).isFalse();
+
+        busyFor = "getblockheader";
+        Recording.next(heard.interruptions);
+        answers.put("getprivatebroadcastinfo", "{\"transactions\":[]}");
+        heard.upToDate.clear();
+        busyFor = "";
+
+        Recording.next(heard.upToDate);
+        assertThat(chain.forbidsClaims()).isTrue();
+    }
+
+    @Test
+    void oneWithoutPeersIsNotHeardOfThoughItsLastBlockIsNew() throws Exception {
+        answers.put("getnetworkinfo", "{\"version\":290000,\"connections\":0}");
+        Recording heard = followed();
+        Recording.next(heard.outdated);
+        assertThat(heard.upToDate).isEmpty();
+        assertThat(chain.lacksPeers()).isTrue();
+
+        answers.put("getnetworkinfo", "{\"version\":290000,\"connections\":1}");
+        Recording.next(heard.upToDate);
+        assertThat(chain.lacksPeers()).isFalse();
+    }
+
+    /** At a tip that has just been mined. */
+    private Recording followed() {
+        answers.put("getblockheader", header(Instant.now()));
+        answers.put("getmempoolinfo", "{\"size\":0}");
+        answers.put("getrawmempool", "[]");
+        Recording heard = new Recording();
+        chain.resume(new Tip(1_000, Bytes32.fromHex(GENESIS).reversed()), heard);
+        return heard;
     }
 
     @Test

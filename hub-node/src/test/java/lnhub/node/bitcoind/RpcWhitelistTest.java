@@ -16,7 +16,7 @@ class RpcWhitelistTest {
     private static final List<String> ALL = List.of("getblockchaininfo", "getnetworkinfo", "getblockhash",
             "getblockheader", "getblock", "getblockcount", "getblockstats", "waitforblockheight", "getmempoolinfo",
             "getrawmempool", "getmempoolentry", "getrawtransaction", "gettxout", "gettxspendingprevout",
-            "estimatesmartfee", "testmempoolaccept", "sendrawtransaction", "submitpackage");
+            "estimatesmartfee", "testmempoolaccept", "sendrawtransaction", "submitpackage", "getprivatebroadcastinfo");
 
     private final Recording told = new Recording();
 

@@ -81,7 +81,7 @@ public final class Checkup {
         behindSince = Optional.of(since);
         if (nanoTime.getAsLong() - since >= BEHIND_NANOS) {
             findings.add(new Finding(true, "The hub has not heard of the latest blocks.",
-                    "See whether bitcoind runs and answers; the hub catches up by itself."));
+                    "See whether bitcoind runs, answers and has peers; the hub catches up by itself."));
         }
     }
 
