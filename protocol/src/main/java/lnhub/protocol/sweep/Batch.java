@@ -115,6 +115,11 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
         return requests.getFirst().parent().orElse(SweepRequest.Parent.NONE);
     }
 
+    /** Only a penalty may spend all of its value. */
+    boolean isPenalty() {
+        return !isChild() && sum(SweepRequest::budgetSat) == sum(SweepRequest::valueSat);
+    }
+
     /** Whether it pays for a commitment. */
     boolean isChild() {
         return requests.getFirst().parent().isPresent();

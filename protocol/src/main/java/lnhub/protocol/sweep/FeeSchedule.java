@@ -13,17 +13,20 @@ record FeeSchedule(Estimates estimates, long promisedPerKw, boolean scarce) {
     static final long HIGHEST_PER_KW = 2_500_000;
     /** Below F, a feerate doubles at least within so many blocks: from 1 sat/vB it gets there in 160. */
     private static final double DOUBLING_BLOCKS = 24;
+    /** A penalty stakes a whole balance, so it aims to confirm before an outage of half a day could matter. */
+    private static final int PENALTY_MARGIN_BLOCKS = 72;
 
+    /** With a deadline, the estimate for the blocks until F is offered: a short spike passes before that. */
     long estimate(Batch batch) {
         boolean holdsUtxo = batch.channel().needsUtxos();
-        if (holdsUtxo && (scarce || batch.hasDeadline())) {
+        if (holdsUtxo && scarce) {
             return estimates.nextBlock();
         }
         if (!batch.hasDeadline()) {
             return holdsUtxo ? estimates.soon() : estimates.day();
         }
-        return batch.blocksLeft() - SweepPromise.LEAD_BLOCKS > 2 * Estimates.SOON_BLOCKS ? estimates.soon()
-                : estimates.nextBlock();
+        int target = batch.blocksLeft() - SweepPromise.LEAD_BLOCKS - (batch.isPenalty() ? PENALTY_MARGIN_BLOCKS : 0);
+        return target > 2 * Estimates.SOON_BLOCKS ? estimates.within(target) : estimates.nextBlock();
     }
 
     /** A first transaction that cannot pay this is not made: it would spend its whole budget, and confirm too late. */

@@ -51,9 +51,13 @@ final class UtxoAssignment {
         sweeps.forEach(this::assign);
     }
 
-    /** Whether a claim with a deadline lacks UTXOs that others hold. */
+    /**
+     * Whether a claim lacks UTXOs that others hold, and cannot wait for them: it has less than half a day, beside a
+     * block for each claim that waits too.
+     */
     boolean isStarved() {
-        return !starved.isEmpty();
+        return starved.keySet().stream()
+                .anyMatch(sweep -> sweep.batch.blocksLeft() <= Estimates.DAY_BLOCKS / 2 + starved.size());
     }
 
     List<SweepOrder> orders() {

@@ -74,9 +74,34 @@ class FeeSpikeTest {
                     wallet(4, 300_000).fees(0, 4).fees(35, 500)
                     .channel(c -> c.outgoing(1, 100_000, 30).hubCloses(0)))
                     .paysAtMost(80_000),
+            row("a spike of three blocks meets an HTLC transaction with a day left", spikeWithTimeLeft()
+                    .channel(c -> c.incoming(1, 400_000, 150, 5).balance(0).hubCloses(0)))
+                    .paysAtMost(12_000),
+            row("the same with half a day left", spikeWithTimeLeft()
+                    .channel(c -> c.incoming(1, 400_000, 85, 5).balance(0).hubCloses(0)))
+                    .paysAtMost(25_000),
+            row("the same for three channels that share one UTXO", wallet(1, 2_000_000).spike(5, 3, 500)
+                    .channels(3, c -> c.incoming(1, 400_000, 150, 5).balance(0).peerIsGone().hubCloses(4)))
+                    .paysAtMost(40_000),
+            row("a spike of three blocks meets a commitment with a day left", spikeWithTimeLeft()
+                    .channel(c -> c.incoming(1, 4_000_000, 150).balance(0).hubCloses(5)))
+                    .paysAtMost(12_000),
+            row("a spike of three blocks meets a claim on the peer's commitment with a day left", spikeWithTimeLeft()
+                    .channel(c -> c.incoming(1, 400_000, 150, 5).balance(0).peerCloses(0).peerPaysForIt()))
+                    .paysAtMost(5_000),
+            row("a spike of three blocks meets a penalty with a day left", spikeWithTimeLeft()
+                    .channel(c -> c.breach(4).peerPaysForIt()))
+                    .paysAtMost(8_000),
+            row("a claim with a day left is in time though the spike never ends",
+                    wallet(2, 1_000_000).fees(5, new Fees(300, 300, 10, 1))
+                    .channel(c -> c.incoming(1, 400_000, 150, 5).balance(0).hubCloses(0))),
             row("a spike that the estimates miss meets HTLCs of three sizes",
                     wallet(3, 400_000).fees(0, 10).fees(12, 100, 10).fees(50, 10)
                     .channel(c -> c.incoming(6, 200_000, 30).incoming(1, 3_000_000, 33).incoming(8, 400_000, 55))));
+
+    private static Scenario spikeWithTimeLeft() {
+        return wallet(2, 1_000_000).spike(5, 3, 500);
+    }
 
     @ParameterizedTest(name = "{0}")
     @FieldSource("ROWS")
