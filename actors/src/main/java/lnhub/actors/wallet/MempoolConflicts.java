@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Unmined;
 import lnhub.protocol.claims.ChainTransaction;
@@ -13,6 +14,7 @@ import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.sweep.MempoolTx;
 import lnhub.protocol.sweep.SweepPlanner;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +33,10 @@ public final class MempoolConflicts {
             List<FeeInput> wallet) {
         CompletionStage<List<MempoolTx>> conflicts = read(chain, SweepPlanner.watched(channels, wallet))
                 .thenCompose(spends -> AnchorSiblings.addTo(spends, chain, channels, wallet));
+        for (Bytes32 commitment : SweepPlanner.seenCommitments(channels)) {
+            conflicts = conflicts.thenCombine(commitment(chain, commitment),
+                    (known, found) -> Stream.concat(known.stream(), found.stream()).toList());
+        }
         return conflicts.exceptionally(failure -> {
             LOG.debug("claims are planned without the mempool: {}", failure.getMessage());
             return channels.stream().flatMap(channel -> channel.presumedMempool().stream()).toList();
@@ -45,6 +51,12 @@ public final class MempoolConflicts {
             return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
                     .thenApply(_ -> all.stream().flatMap(each -> each.join().stream()).toList());
         });
+    }
+
+    /** Empty if the mempool does not have it. Fails if the chain does. */
+    public static CompletionStage<Optional<MempoolTx>> commitment(Chain chain, Bytes32 txid) {
+        return chain.unmined(txid).thenApply(found -> found.map(paid -> new MempoolTx(txid, List.of(),
+                paid.alone().feeSat() + paid.descendantsFeeSat(), paid.alone().weight())));
     }
 
     private static CompletionStage<Optional<MempoolTx>> weighed(Chain chain, ChainTransaction spend) {

@@ -56,8 +56,8 @@ abstract class ChainContract extends MempoolContract {
     @Test
     void saysAgainAndAgainThatThereIsNothingNew() throws Exception {
         Recording told = new Recording();
-        int blocks = tip().height() + 1;
-        chain.subscribe(0, told);
+        int blocks = 10;
+        chain.subscribe(tip().height() + 1 - blocks, told);
         for (int i = 0; i < 3; i++) {
             assertThat(Recording.next(told.upToDate)).isEqualTo(blocks);
         }

@@ -3,6 +3,7 @@ package lnhub.node.bitcoind;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import lnhub.node.sandbox.chain.MempoolPolicy;
 import lnhub.protocol.channel.scenarios.PinningCases;
 import lnhub.protocol.channel.scenarios.UndoneCommitmentCases;
 import org.junit.jupiter.api.AfterAll;
@@ -10,10 +11,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** bitcoind makes room for one child beyond 24 descendants, and a reorganisation can leave a commitment with more. */
+/**
+ * Up to version 30 bitcoind makes room for one child beyond 24 descendants, and a reorganisation can leave a commitment
+ * with more. From 31 on it may have 63, and the hub's own commitment replaces them.
+ */
 @Tag("proof")
 class DescendantsOfAnUndoneCommitmentTest {
     private static final int MOST_DESCENDANTS = 24;
+    private static final int MOST_IN_A_CLUSTER = 63;
     private static final long AMPLE_FEE_SAT = 1_000_000;
 
     private static RealLedger ledger;
@@ -33,13 +38,17 @@ class DescendantsOfAnUndoneCommitmentTest {
     }
 
     @Test
-    void itIsPaidForBesideAllThatThePeerMayGiveIt() {
-        cases.thePeerSpendsItsAnchor(MOST_DESCENDANTS);
+    void itIsPaidForBesideAllThatThePeerMayGiveIt() throws InterruptedException {
+        cases.thePeerSpendsItsAnchor(ledger.policy() == MempoolPolicy.CLUSTER ? MOST_IN_A_CLUSTER : MOST_DESCENDANTS);
     }
 
     /** A stated limit: pinning is not promised. */
     @Test
-    void besideOneMoreTheMempoolRefusesEveryChild() {
+    void besideOneMoreOnlyAClusterMempoolLetsACommitmentConfirm() throws InterruptedException {
+        if (ledger.policy() == MempoolPolicy.CLUSTER) {
+            cases.thePeerSpendsItsAnchor(MOST_IN_A_CLUSTER + 1);
+            return;
+        }
         assertThatThrownBy(() -> cases.thePeerSpendsItsAnchor(MOST_DESCENDANTS + 1)).isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll("the commitment in a block when the HTLC expires", "too many descendants");
     }

@@ -2,6 +2,7 @@ package lnhub.node.bitcoind;
 
 import java.io.IOException;
 import java.time.InstantSource;
+import lnhub.node.sandbox.chain.MempoolPolicy;
 import lnhub.node.sandbox.chain.RegtestChain;
 import lnhub.node.sandbox.chain.RegtestServer;
 
@@ -16,6 +17,14 @@ final class EmbeddedLedger extends NodeLedger {
         server = RegtestServer.start(chain, 0, "user", "secret");
         connect(EmbeddedChainTest.config(server, BitcoindConfig.Credentials.of("user", "secret")));
         earn();
+    }
+
+    /** Its mempool takes whatever is relayed, and its blocks only what pays so much. */
+    static EmbeddedLedger withFullBlocks(int satPerVbyte, MempoolPolicy policy) throws IOException {
+        EmbeddedLedger ledger = new EmbeddedLedger();
+        ledger.chain.blockMinimum(satPerVbyte * 1000L);
+        ledger.chain.mempoolPolicy(policy);
+        return ledger;
     }
 
     @Override

@@ -11,14 +11,22 @@ import java.util.List;
 import java.util.Map;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.Published;
+import lnhub.node.sandbox.chain.MempoolPolicy;
 import lnhub.node.sandbox.chain.RegtestChain;
 import lnhub.node.sandbox.chain.RegtestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The contract of packages, held by the embedded chain. */
+@ParameterizedClass
+@EnumSource(MempoolPolicy.class)
 class EmbeddedPackageTest extends ZeroFeeContract {
+    @Parameter
+    private MempoolPolicy policy;
     private RegtestServer server;
     private RegtestChain regtest;
     private int nextCoin = 1;
@@ -28,8 +36,14 @@ class EmbeddedPackageTest extends ZeroFeeContract {
         regtest = RegtestChain.inMemory(InstantSource.system());
         regtest.generate(110, TestMoney.SCRIPT);
         regtest.mempoolMinimum(4_000);
+        regtest.mempoolPolicy(policy);
         server = RegtestServer.start(regtest, 0, "user", "secret");
         return EmbeddedChainTest.config(server, BitcoindConfig.Credentials.of("user", "secret"));
+    }
+
+    @Override
+    MempoolPolicy policy() {
+        return policy;
     }
 
     @Override

@@ -153,6 +153,11 @@ abstract class NodeLedger implements TestLedger, AutoCloseable {
     }
 
     @Override
+    public Optional<MempoolTx> commitment(Bytes32 txid) {
+        return MempoolConflicts.commitment(chain, txid).toCompletableFuture().join();
+    }
+
+    @Override
     public List<Bytes> mine() {
         JsonNode hashes = call("generatetoaddress", 1, address());
         height++;

@@ -3,6 +3,7 @@ package lnhub.node.bitcoind;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import lnhub.node.sandbox.chain.MempoolPolicy;
 import lnhub.protocol.channel.scenarios.OverweightPinCases;
 import lnhub.protocol.channel.scenarios.PinningCases;
 import org.junit.jupiter.api.AfterAll;
@@ -33,10 +34,12 @@ class OverweightPinTest {
         cases.aCommitmentHasHeavyDescendants(false);
     }
 
-    /** A stated limit: pinning is not promised. */
+    /** A stated limit: pinning is not promised. A cluster mempool refuses the peer's replacement instead. */
     @Test
-    void whereAReplacementHasMadeThemHeavierTheMempoolRefusesEveryChild() {
+    void whereAReplacementHasMadeThemHeavierTheMempoolRefusesEveryChild() throws InterruptedException {
         assertThatThrownBy(() -> cases.aCommitmentHasHeavyDescendants(true)).isInstanceOf(AssertionError.class)
-                .hasMessageContainingAll("what the hub has of the HTLC", "exceeds descendant size limit");
+                .hasMessageContainingAll(ledger.policy() == MempoolPolicy.CLUSTER
+                        ? new String[] {"why the peer's transaction is refused", "too-large-cluster"}
+                        : new String[] {"what the hub has of the HTLC", "exceeds descendant size limit"});
     }
 }

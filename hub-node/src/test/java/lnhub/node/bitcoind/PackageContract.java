@@ -17,6 +17,7 @@ import lnhub.actors.chain.Published.Accepted;
 import lnhub.actors.chain.Published.AlreadyConfirmed;
 import lnhub.actors.chain.Published.Cause;
 import lnhub.actors.chain.Unmined;
+import lnhub.node.sandbox.chain.MempoolPolicy;
 import lnhub.node.sandbox.chain.StandardRules;
 import lnhub.protocol.claims.ClaimRequest.Unconfirmed;
 import lnhub.protocol.units.Bytes;
@@ -40,6 +41,8 @@ abstract class PackageContract {
 
     /** A node whose mempool asks for more than twice of what is relayed. */
     abstract BitcoindConfig node() throws Exception;
+
+    abstract MempoolPolicy policy() throws InterruptedException;
 
     /** A mature coinbase of {@link TestMoney}'s that nothing spends; never the same twice. */
     abstract Transaction coin() throws Exception;
@@ -160,13 +163,16 @@ abstract class PackageContract {
                 .isInstanceOf(Accepted.class);
     }
 
-    /** No child could be relied on to stay. */
+    /** Before version 31 no child could be relied on to stay. */
     @Test
-    void aParentBelowWhatIsRelayedIsRefusedHoweverMuchItsChildPays() throws Exception {
+    void aParentBelowWhatIsRelayedEntersOnlyAClusterMempool() throws Exception {
         Transaction coin = coin();
         Transaction parent = commitment(coin, 0.5);
-        refused(publish(parent, child(parent, feeSat(coin, parent), coin(), RICH)), Cause.FEE_TOO_LOW);
-        assertThat(isSpendable(coin, 0)).isTrue();
+        Published published = publish(parent, child(parent, feeSat(coin, parent), coin(), RICH));
+        if (policy() == MempoolPolicy.CARVE_OUT) {
+            refused(published, Cause.FEE_TOO_LOW);
+        }
+        assertThat(isSpendable(coin, 0)).isEqualTo(policy() == MempoolPolicy.CARVE_OUT);
     }
 
     @Test

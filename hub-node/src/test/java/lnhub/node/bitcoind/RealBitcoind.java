@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import lnhub.node.sandbox.chain.MempoolPolicy;
 import lnhub.node.sandbox.processes.BitcoindBinary;
 import lnhub.node.sandbox.processes.BitcoindProcess;
 import org.bitcoinj.base.BitcoinNetwork;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.Assumptions;
 
 /** A real bitcoind of the test's own, with its data under the build folder. */
 public final class RealBitcoind implements AutoCloseable {
+    private static final int CLUSTER_VERSION = 310_000;
+
     final Path folder;
     private final Path binary;
     private final List<String> options;
@@ -41,6 +44,13 @@ public final class RealBitcoind implements AutoCloseable {
 
     BitcoindProcess process() {
         return process;
+    }
+
+    MempoolPolicy policy() throws InterruptedException {
+        try (BitcoindRpc rpc = new BitcoindRpc(config())) {
+            return rpc.call("getnetworkinfo").path("version").asInt() < CLUSTER_VERSION ? MempoolPolicy.CARVE_OUT
+                    : MempoolPolicy.CLUSTER;
+        }
     }
 
     public Path cookieFile() {

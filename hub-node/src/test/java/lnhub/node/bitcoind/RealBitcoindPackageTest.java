@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.Collections;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Published;
+import lnhub.node.sandbox.chain.MempoolPolicy;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,7 +26,8 @@ class RealBitcoindPackageTest extends ZeroFeeContract {
 
     @BeforeAll
     static void start() throws Exception {
-        bitcoind = RealBitcoind.start("-maxmempool=5");
+        // The contract's amounts are for 1 sat/vB, where Bitcoin Core's defaults are a tenth of that.
+        bitcoind = RealBitcoind.start("-maxmempool=5", "-minrelaytxfee=0.00001", "-incrementalrelayfee=0.00001");
         try (BitcoindRpc rpc = new BitcoindRpc(bitcoind.config()); Chain chain = new BitcoindChain(bitcoind.config())) {
             rpc.call("generatetoaddress", COINS + 100, TestMoney.ADDRESS);
             TxOut small = TestMoney.pay(330, Bytes.wrap(Script.write(Script.pay2wsh(new byte[] {0x51}))));
@@ -56,6 +58,11 @@ class RealBitcoindPackageTest extends ZeroFeeContract {
     @Override
     BitcoindConfig node() {
         return bitcoind.config();
+    }
+
+    @Override
+    MempoolPolicy policy() throws InterruptedException {
+        return bitcoind.policy();
     }
 
     @Override

@@ -1,12 +1,14 @@
 package lnhub.node.bitcoind;
 
 import java.io.IOException;
+import lnhub.node.sandbox.chain.MempoolPolicy;
 import lnhub.protocol.channel.scenarios.PinningCases;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pins and replacement cycling by the rules of a real mempool, which the simulated one only imitates. */
@@ -33,9 +35,11 @@ class RealBitcoindPinningTest {
         cases.aCommitmentIsPinnedWithTwoChildren(revoked);
     }
 
-    @Test
-    void soIsOneThatHasAllTheDescendantsThatItMay() {
-        cases.aCommitmentHasAllTheDescendantsThatItMay();
+    @ParameterizedTest
+    @EnumSource
+    void oneThatHasAllTheDescendantsThatItMayIsPaidForOrReplaced(PinningCases.Descendants descendants)
+            throws InterruptedException {
+        cases.aCommitmentHasAllTheDescendantsThatItMay(ledger.policy() == MempoolPolicy.CARVE_OUT, descendants);
     }
 
     @Test

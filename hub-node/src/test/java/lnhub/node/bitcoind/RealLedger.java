@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;
+import lnhub.node.sandbox.chain.MempoolPolicy;
 import lnhub.protocol.units.Bytes;
 
 /** A real bitcoind's chain. */
@@ -34,6 +35,10 @@ final class RealLedger extends NodeLedger {
     static RealLedger withFullBlocks(int satPerVbyte) throws IOException {
         return new RealLedger(RealBitcoind.start("-persistmempool=0",
                 "-blockmintxfee=" + BigDecimal.valueOf(satPerVbyte * 1000L, 8).toPlainString()));
+    }
+
+    MempoolPolicy policy() throws InterruptedException {
+        return bitcoind.policy();
     }
 
     @Override

@@ -154,9 +154,11 @@ abstract class ZeroFeeContract extends PackageContract {
     @Test
     void aTransactionHasAtMost10000Vbytes() throws Exception {
         Transaction coin = coin();
-        Transaction largest = spend(3, coin, 10 * FEE_SAT, 318);
-        assertThat(StandardRules.virtualSize(largest)).isBetween(10_001 - OUTPUT_VB, 10_000);
-        refused(publish(spend(3, coin, 10 * FEE_SAT, 319)), Cause.MEMPOOL_LIMIT, "truc");
+        // The signature's length decides whether the last output fits.
+        int outputs = StandardRules.virtualSize(spend(3, coin, 10 * FEE_SAT, 319)) > 10_000 ? 318 : 319;
+        Transaction largest = spend(3, coin, 10 * FEE_SAT, outputs);
+        assertThat(StandardRules.virtualSize(largest)).isBetween(10_000 - OUTPUT_VB, 10_000);
+        refused(publish(spend(3, coin, 10 * FEE_SAT, outputs + 1)), Cause.MEMPOOL_LIMIT, "truc");
         accepted(largest);
     }
 

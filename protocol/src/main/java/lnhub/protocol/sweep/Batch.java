@@ -23,8 +23,10 @@ import lnhub.protocol.units.Bytes32;
  * @param requests the most valuable for their weight first
  * @param conflict the transaction of the mempool that spends them
  * @param ours whether that is our own
+ * @param displaced for the child of our commitment, the peer's commitment that the two must replace
  */
-record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<MempoolTx> conflict, boolean ours) {
+record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<MempoolTx> conflict, boolean ours,
+        Optional<MempoolTx> displaced) {
     /** Version, counts, lock time and the witness marker. */
     static final int FRAME_WEIGHT = 4 * (4 + 3 + 1 + 4) + 2;
     /** More would make a transaction that is hard to relay. */
@@ -49,8 +51,10 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
      * What our transaction in the mempool takes stays together, and nothing joins it: either would cost a replacement.
      *
      * @param spenders of the mempool, by their inputs
+     * @param mempool the same by their ids, and the commitments that were seen
      */
-    static List<Batch> of(ChannelSweeps channel, Map<OutPoint, MempoolTx> spenders, Set<OutPoint> wallet) {
+    static List<Batch> of(ChannelSweeps channel, Map<OutPoint, MempoolTx> spenders, Map<Bytes32, MempoolTx> mempool,
+            Set<OutPoint> wallet) {
         Set<Bytes32> own = channel.attempts().stream().map(ChannelSweeps.Attempt::txid).collect(Collectors.toSet());
         Predicate<MempoolTx> isOurs = tx -> own.contains(tx.txid()) || tx.inputs().stream().anyMatch(wallet::contains);
         Map<Key, List<SweepRequest>> groups = new LinkedHashMap<>();
@@ -61,9 +65,14 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
                             !request.hasDeadline() || isWorthPromisedRate(request, channel));
             groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(request);
         }
+        // With a child of ours the peer's commitment can be bumped. It is then not worth outbidding both.
+        Optional<MempoolTx> peers = channel.seenAnchor()
+                .filter(anchor -> Optional.ofNullable(spenders.get(anchor)).filter(isOurs).isEmpty())
+                .map(anchor -> mempool.get(anchor.txid()));
         return groups.values().stream().map(requests -> {
             Optional<MempoolTx> spender = Optional.ofNullable(spenders.get(requests.getFirst().output()));
-            return new Batch(channel, withinWeight(requests, channel), spender, spender.filter(isOurs).isPresent());
+            return new Batch(channel, withinWeight(requests, channel), spender, spender.filter(isOurs).isPresent(),
+                    peers.filter(_ -> requests.getFirst().isAnchor(SweepRequest.PUBLISHED_ANCHOR)));
         }).toList();
     }
 
@@ -108,7 +117,7 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
 
     /** The most valuable ones. */
     Batch first(int count) {
-        return new Batch(channel, requests.subList(0, count), conflict, ours);
+        return new Batch(channel, requests.subList(0, count), conflict, ours, displaced);
     }
 
     SweepRequest.Parent parent() {
@@ -127,7 +136,7 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
 
     /** Whether it pays for a commitment of the peer's that was seen in the mempool. */
     boolean isChildOfSeen() {
-        return isChild() && requests.getFirst().group() == SweepRequest.SEEN_ANCHOR;
+        return requests.getFirst().isAnchor(SweepRequest.SEEN_ANCHOR);
     }
 
     /** Whether the mempool has no transaction for it, though one was published before the last block. */

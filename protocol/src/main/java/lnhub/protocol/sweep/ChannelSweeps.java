@@ -38,12 +38,19 @@ public record ChannelSweeps(ChannelRef channel, int height, Estimates estimates,
         return requests.stream().filter(request -> request.fromHeight() <= height + 1).toList();
     }
 
+    /** Our anchor on a commitment of the peer's that was seen in the mempool. */
+    Optional<OutPoint> seenAnchor() {
+        return requests.stream().filter(request -> request.isAnchor(SweepRequest.SEEN_ANCHOR))
+                .map(SweepRequest::output).findFirst();
+    }
+
     /** The attempts that can still confirm, as a mempool would show them. Fees are reckoned from their feerates. */
     public List<MempoolTx> presumedMempool() {
         Map<OutPoint, SweepRequest> open = requests.stream()
                 .collect(Collectors.toMap(SweepRequest::output, request -> request));
         return attempts.stream().filter(attempt -> open.keySet().containsAll(attempt.outputs)).map(attempt -> {
-            Batch batch = new Batch(this, attempt.outputs.stream().map(open::get).toList(), Optional.empty(), true);
+            Batch batch = new Batch(this, attempt.outputs.stream().map(open::get).toList(), Optional.empty(), true,
+                    Optional.empty());
             long weight = Sweep.weight(batch, attempt.utxos, 1);
             return new MempoolTx(attempt.txid, Stream.concat(attempt.outputs.stream(),
                     attempt.utxos.stream().map(FeeInput::outPoint)).toList(),

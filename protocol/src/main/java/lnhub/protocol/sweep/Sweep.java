@@ -158,7 +158,18 @@ final class Sweep {
             sumSat += old.feeSat();
             byRateSat = Math.max(byRateSat, old.feeSat() * (weight + 3) / old.weight() + 1);
         }
-        return Math.max(sumSat, byRateSat);
+        return Math.max(Math.max(sumSat, byRateSat), displacingSat(weight, evicted));
+    }
+
+    /**
+     * Bitcoin Core 31 has no CPFP carve-out, so descendants on the peer's commitment can keep our child out. Our own
+     * commitment and its child then replace them as a package, which pays all their fees and its own relay.
+     */
+    private long displacingSat(long weight, List<MempoolTx> evicted) {
+        SweepRequest.Parent parent = batch.parent();
+        return batch.displaced().map(peers -> peers.feeSat() + evicted.stream().mapToLong(MempoolTx::feeSat).sum()
+                + feeSat(INCREMENTAL_PER_KW, weight) + feeSat(INCREMENTAL_PER_KW, parent.weight()) - parent.feeSat())
+                .orElse(0L);
     }
 
     private long packageFeeSat(long feeratePerKw, long weight) {

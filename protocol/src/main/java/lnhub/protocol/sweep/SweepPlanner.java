@@ -27,20 +27,21 @@ public final class SweepPlanner {
     /**
      * @param channels whose lists need UTXOs must all be here, since they share the wallet
      * @param wallet its confirmed UTXOs; those that an attempt spends in the mempool need not be among them
-     * @param mempool what spends any of {@link #watched}
+     * @param mempool what spends any of {@link #watched}, and those of {@link #seenCommitments} that it has
      * @return only what is to be published: a transaction that waits in the mempool and pays enough gets no order
      */
     public static List<SweepOrder> plan(Estimates estimates, List<ChannelSweeps> channels, List<FeeInput> wallet,
             List<MempoolTx> mempool) {
         Map<OutPoint, MempoolTx> spenders = new HashMap<>();
         mempool.forEach(tx -> tx.inputs().forEach(input -> spenders.put(input, tx)));
-        Set<Bytes32> waiting = mempool.stream().map(MempoolTx::txid).collect(Collectors.toSet());
+        Map<Bytes32, MempoolTx> waiting = new HashMap<>();
+        mempool.forEach(tx -> waiting.put(tx.txid(), tx));
         List<FeeInput> utxos = Stream.concat(wallet.stream(), channels.stream().map(ChannelSweeps::attempts)
-                .flatMap(List::stream).filter(attempt -> waiting.contains(attempt.txid()))
+                .flatMap(List::stream).filter(attempt -> waiting.containsKey(attempt.txid()))
                 .flatMap(attempt -> attempt.utxos().stream())).distinct().toList();
         Set<OutPoint> own = utxos.stream().map(FeeInput::outPoint).collect(Collectors.toSet());
         Map<Boolean, List<Batch>> batches = channels.stream().sorted(Comparator.comparing(ChannelSweeps::channel))
-                .flatMap(channel -> Batch.of(channel, spenders, own).stream())
+                .flatMap(channel -> Batch.of(channel, spenders, waiting, own).stream())
                 .collect(Collectors.partitioningBy(batch -> batch.channel().needsUtxos()));
 
         List<ChannelSweeps> sharing = channels.stream().filter(ChannelSweeps::needsUtxos).toList();
@@ -63,6 +64,11 @@ public final class SweepPlanner {
                 .flatMap(channel -> channel.mature().stream()).map(SweepRequest::output)).collect(Collectors.toSet());
     }
 
+    /** The peers' commitments that ours may have to replace, with all their descendants. */
+    public static List<Bytes32> seenCommitments(List<ChannelSweeps> channels) {
+        return channels.stream().flatMap(channel -> channel.seenAnchor().stream()).map(OutPoint::txid).toList();
+    }
+
     /** The outputs that would be taken if they were mature, fees were at their lowest and the wallet had plenty. */
     public static Set<OutPoint> everWorthTaking(ChannelSweeps channel) {
         return taken(new ChannelSweeps(channel.channel(), Integer.MAX_VALUE / 2, FLOOR, channel.script(),
@@ -78,7 +84,7 @@ public final class SweepPlanner {
         List<FeeInput> plenty = !channel.needsUtxos() ? List.of() : List.of(new FeeInput(
                 new OutPoint(Bytes32.ZEROES, 0), Integer.MAX_VALUE, FeeInput.P2WPKH_WITNESS_SIZE));
         FeeSchedule schedule = new FeeSchedule(channel.estimates(), promisedPerKw, false);
-        return Batch.of(channel, Map.of(), Set.of()).stream()
+        return Batch.of(channel, Map.of(), Map.of(), Set.of()).stream()
                 .flatMap(batch -> new Sweep(batch, schedule).order(plenty, Long.MAX_VALUE, List.of()).stream())
                 .flatMap(order -> order.outputs().stream()).collect(Collectors.toSet());
     }

@@ -48,6 +48,11 @@ public record SweepRequest(OutPoint output, int group, long valueSat, long budge
         return deadline != NO_DEADLINE;
     }
 
+    /** @param kind {@link #PUBLISHED_ANCHOR} or {@link #SEEN_ANCHOR} */
+    boolean isAnchor(int kind) {
+        return parent.isPresent() && group == kind;
+    }
+
     /** With that of its commitment. */
     long packageWeight() {
         return weight + parent.orElse(Parent.NONE).weight();

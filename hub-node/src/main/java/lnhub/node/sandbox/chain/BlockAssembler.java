@@ -37,8 +37,9 @@ final class BlockAssembler {
     }
 
     /** @param extraNonce a number no other block had, so that two blocks at one place differ */
-    static Block mine(BlockTree.Node tip, Mempool mempool, ByteVector script, long nowSeconds, long extraNonce) {
-        List<Mempool.Entry> chosen = choose(mempool);
+    static Block mine(BlockTree.Node tip, Mempool mempool, long minimumSatPerKvb, ByteVector script, long nowSeconds,
+            long extraNonce) {
+        List<Mempool.Entry> chosen = choose(mempool, minimumSatPerKvb);
         int height = tip.height() + 1;
         long rewardSat = ConsensusRules.subsidySat(height) + chosen.stream().mapToLong(Mempool.Entry::feeSat).sum();
         List<Transaction> transactions = new ArrayList<>();
@@ -59,10 +60,10 @@ final class BlockAssembler {
     }
 
     /** The best paying first, each with the ancestors it needs, as long as there is room. */
-    private static List<Mempool.Entry> choose(Mempool mempool) {
+    private static List<Mempool.Entry> choose(Mempool mempool, long minimumSatPerKvb) {
         List<Mempool.Entry> byFeerate = new ArrayList<>(mempool.entries());
         // As with bitcoind's -blockmintxfee: a zero-fee parent that has lost its child is not mined.
-        byFeerate.removeIf(entry -> packageFeerate(mempool, entry) * 1_000 < StandardRules.RELAY_SAT_PER_KVB);
+        byFeerate.removeIf(entry -> packageFeerate(mempool, entry) * 1_000 < minimumSatPerKvb);
         byFeerate.sort(Comparator.comparingDouble(
                 (Mempool.Entry entry) -> -packageFeerate(mempool, entry)));
         Set<TxId> chosen = new LinkedHashSet<>();

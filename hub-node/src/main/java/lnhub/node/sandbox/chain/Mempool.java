@@ -34,12 +34,12 @@ import org.slf4j.LoggerFactory;
 public final class Mempool implements CoinView {
     private static final Logger LOG = LoggerFactory.getLogger(Mempool.class);
     static final int MAX_VIRTUAL_SIZE = 50_000_000;
-    private static final int MAX_RELATIVES = 25;
 
     private final CoinSet confirmed;
     private final Map<TxId, Entry> entries = new LinkedHashMap<>();
     private final Map<OutPoint, TxId> spenders = new HashMap<>();
     private SpendContext next;
+    private MempoolPolicy policy = MempoolPolicy.CARVE_OUT;
     private long virtualSize;
     private long minimumSatPerKvb = StandardRules.RELAY_SAT_PER_KVB;
 
@@ -116,7 +116,8 @@ public final class Mempool implements CoinView {
 
     /**
      * A parent and the child that pays for it, where neither would be accepted alone. Each must pay what is relayed at
-     * all, unless it has version 3 (BIP 431, rule 6); the mempool's minimum, and replacement, both together.
+     * all, unless it has version 3 (BIP 431, rule 6) or the policy is that of clusters; the mempool's minimum, and
+     * replacement, both together.
      *
      * @throws RejectedTransaction when they would not be accepted; then nothing changes
      */
@@ -138,6 +139,7 @@ public final class Mempool implements CoinView {
         replaced.addAll(conflicts(child));
         if (!replaced.isEmpty()) {
             require(older.isEmpty(), "package RBF failed: new transaction cannot have mempool ancestors");
+            replaced.forEach(txid -> policy.checkReplacedByPackage(this, txid));
             replaced.forEach(txid -> replacement(Set.of(txid)).checkFeerateDiagram(feeSat, size));
             replaced = replacement(replaced).check(feeSat, size);
         }
@@ -164,7 +166,8 @@ public final class Mempool implements CoinView {
         Entry entry = new Entry(tx, feeSat, StandardRules.virtualSize(tx));
         long relaySat = StandardRules.feeSat(entry.virtualSize, StandardRules.RELAY_SAT_PER_KVB);
         StandardRules.checkDustPaysNoFee(tx, feeSat);
-        require(feeSat >= relaySat || TrucRules.applyTo(tx), "min relay fee not met, " + feeSat + " < " + relaySat);
+        require(feeSat >= relaySat || TrucRules.applyTo(tx) || policy == MempoolPolicy.CLUSTER,
+                "min relay fee not met, " + feeSat + " < " + relaySat);
         return entry;
     }
 
@@ -187,11 +190,13 @@ public final class Mempool implements CoinView {
         }
         if (!replaced.isEmpty()) {
             Replacement replacement = replacement(replaced);
-            replacement.checkInputs(tx);
+            if (policy == MempoolPolicy.CARVE_OUT) {
+                replacement.checkInputs(tx);
+            }
             replaced = fees == Fees.ALONE ? replacement.check(entry.feeSat, entry.virtualSize) : replacement.all();
         }
         require(Collections.disjoint(ancestors, replaced), "bad-txns-spends-conflicting-tx");
-        checkRelatives(ancestors);
+        policy.checkRelatives(this, entry, replaced, fees == Fees.CHECKED_TOGETHER);
         require(virtualSize + entry.virtualSize <= MAX_VIRTUAL_SIZE, "mempool full");
         return new Acceptance(entry, replaced);
     }
@@ -247,6 +252,10 @@ public final class Mempool implements CoinView {
         }
     }
 
+    void policy(MempoolPolicy fromNowOn) {
+        policy = fromNowOn;
+    }
+
     long minimumSatPerKvb() {
         return minimumSatPerKvb;
     }
@@ -260,14 +269,6 @@ public final class Mempool implements CoinView {
         }
         return entry.feeSat < StandardRules.feeSat(entry.virtualSize, minimumSatPerKvb)
                 && feeSat < StandardRules.feeSat(size, minimumSatPerKvb);
-    }
-
-    private void checkRelatives(Set<TxId> ancestors) {
-        require(ancestors.size() < MAX_RELATIVES, "too-long-mempool-chain, too many unconfirmed ancestors");
-        for (TxId ancestor : ancestors) {
-            require(withDescendants(ancestor).size() < MAX_RELATIVES,
-                    "too-long-mempool-chain, too many descendants");
-        }
     }
 
     /** The transactions of the mempool that this one needs to be in a block before it. */

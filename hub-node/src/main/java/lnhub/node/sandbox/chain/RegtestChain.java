@@ -41,6 +41,7 @@ public final class RegtestChain implements AutoCloseable {
     private boolean mempoolLoaded = true;
     private final ChainLog log;
     private boolean caughtUp;
+    private long blockMinimumSatPerKvb = StandardRules.RELAY_SAT_PER_KVB;
     private NavigableMap<Integer, Long> satPerKvbByTarget = new TreeMap<>();
 
     private RegtestChain(InstantSource clock, ChainLog log) {
@@ -111,7 +112,7 @@ public final class RegtestChain implements AutoCloseable {
             throw new IllegalStateException("the regtest chain is full (" + MAX_BLOCKS + " blocks): start a new one");
         }
         long now = clock.instant().getEpochSecond();
-        Block block = BlockAssembler.mine(tree.tip(), mempool, script, now, tree.size());
+        Block block = BlockAssembler.mine(tree.tip(), mempool, blockMinimumSatPerKvb, script, now, tree.size());
         accept(block);
         return block.hash;
     }
@@ -312,6 +313,16 @@ public final class RegtestChain implements AutoCloseable {
 
     synchronized Optional<TxId> unconfirmedSpender(OutPoint outPoint) {
         return mempool.spender(outPoint);
+    }
+
+    /** At first it is that of Bitcoin Core 29. The chain's file does not keep it. */
+    public synchronized void mempoolPolicy(MempoolPolicy policy) {
+        mempool.policy(policy);
+    }
+
+    /** From now on blocks take only what pays so much, as with bitcoind's -blockmintxfee. */
+    public synchronized void blockMinimum(long satPerKvb) {
+        blockMinimumSatPerKvb = Math.max(satPerKvb, StandardRules.RELAY_SAT_PER_KVB);
     }
 
     public synchronized List<Mempool.Entry> unconfirmed() {

@@ -24,7 +24,7 @@ record Replacement(Set<TxId> direct, Map<TxId, Mempool.Entry> entries, Predicate
         return entries.keySet();
     }
 
-    /** Rule 2: a newcomer may not depend on other unconfirmed transactions than those it replaces did. */
+    /** Rule 2, up to version 30: a newcomer may depend on no other unconfirmed transactions than the replaced did. */
     void checkInputs(Transaction tx) {
         Set<TxId> parentsOfReplaced = new HashSet<>();
         direct.forEach(txid -> entries.get(txid).tx().txIn.forEach(

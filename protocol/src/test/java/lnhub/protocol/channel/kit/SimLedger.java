@@ -150,6 +150,16 @@ public final class SimLedger implements TestLedger {
                 .filter(tx -> tx.inputs().stream().anyMatch(outputs::contains)).toList();
     }
 
+    @Override
+    public Optional<MempoolTx> commitment(Bytes32 txid) {
+        return mempool.entries().stream().filter(entry -> entry.txid().equals(txid)).findFirst().map(entry -> {
+            Set<Bytes32> family = mempool.rivals(entry.parsed());
+            return new MempoolTx(txid, List.of(), mempool.entries().stream()
+                    .filter(each -> family.contains(each.txid())).mapToLong(SimMempool.Entry::feeSat).sum(),
+                    entry.weight());
+        });
+    }
+
     /** The chain with what is in the mempool and would stay there beside these. */
     private TestChain view(Bytes... transactions) {
         Set<Bytes32> without = new HashSet<>();

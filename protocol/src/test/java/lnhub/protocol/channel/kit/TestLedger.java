@@ -31,6 +31,9 @@ public interface TestLedger {
     /** The same, with what each weighs and pays. */
     List<MempoolTx> mempool(Set<OutPoint> outputs);
 
+    /** A commitment of the mempool, as the planner is told of it. */
+    Optional<MempoolTx> commitment(Bytes32 txid);
+
     /** Mines a block with what is in the mempool. @return its transactions without the coinbase, in order */
     List<Bytes> mine();
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.sweep.ChannelSweeps;
@@ -41,7 +42,9 @@ public final class TestSweeper {
 
     private List<SweepOrder> plan(ChannelSweeps asked, List<ChannelSweeps> channels, List<FeeInput> utxos) {
         return channels.isEmpty() ? List.of() : SweepPlanner.plan(asked.estimates(), channels, utxos,
-                ledger.mempool(SweepPlanner.watched(channels, utxos)));
+                Stream.concat(ledger.mempool(SweepPlanner.watched(channels, utxos)).stream(),
+                        SweepPlanner.seenCommitments(channels).stream().map(ledger::commitment)
+                                .flatMap(Optional::stream)).toList());
     }
 
     /** The UTXOs of the last round's orders, as far as no block has spent them. */

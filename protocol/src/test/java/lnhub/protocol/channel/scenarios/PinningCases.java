@@ -63,6 +63,27 @@ public final class PinningCases {
     private static final int UPSTREAM_LEFT = 75;
     private static final Settlement FULFILLED = new Settlement.Fulfilled(Onions.preimage(1));
 
+    /** What each descendant of a pinned commitment is like. They pay 2 sat/vB, so no block takes them. */
+    public enum Descendants {
+        LIGHT(0, 200, HTLC_SAT, 5_000),
+        /** They are worth replacing only when the HTLC is due, and its claim then pays F. */
+        HEAVY(30, 2_800, HTLC_SAT, 50_000),
+        BEYOND_BUDGET(30, 2_800, 100_000, 0);
+
+        private final int ballast;
+        private final long feeSat;
+        private final long htlcSat;
+        /** The most that the hub may pay beside the fees of the descendants that it replaces. */
+        private final long besidesSat;
+
+        Descendants(int ballast, long feeSat, long htlcSat, long besidesSat) {
+            this.ballast = ballast;
+            this.feeSat = feeSat;
+            this.htlcSat = htlcSat;
+            this.besidesSat = besidesSat;
+        }
+    }
+
     private final TestLedger ledger;
     private final ChainedPair chained;
     private final ChainEnd hub;
@@ -117,11 +138,13 @@ public final class PinningCases {
     }
 
     /**
-     * The peer's anchor has as many descendants as a mempool takes, and the hub's estimate is too low: its child is
-     * taken, and replaced, only as the one more that bitcoind allows for outside of packages.
+     * The peer's anchor has as many descendants as a mempool takes, and the hub's estimate is too low.
+     *
+     * @param carveOut whether the mempool takes one more child, outside of packages; else the hub's own commitment
+     *     must replace them all
      */
-    public void aCommitmentHasAllTheDescendantsThatItMay() {
-        chained.pair.pay(peer.end, 1, HTLC_SAT * 1000, expiry);
+    public void aCommitmentHasAllTheDescendantsThatItMay(boolean carveOut, Descendants kind) {
+        chained.pair.pay(peer.end, 1, kind.htlcSat * 1000, expiry);
         part();
         hub.end.node.feeratePerKw = ESTIMATE_PER_KW / 2 - 100;
         Rogue rogue = new Rogue(peer.end.node, peer.end.ref);
@@ -130,22 +153,36 @@ public final class PinningCases {
         Bytes last = withCoin(AnchorClaim.of(ChainClaims.channel(peer.end.commitments()),
                 pinned.commitment()).orElseThrow(), peersCoins(1).getFirst(), 300);
         publish(pinned.transaction());
-        while (ledger.publish(List.of(last)).isEmpty()) {
-            ChainTransaction parent = ChainTransaction.parse(last);
-            long sat = parent.outputs().getFirst().amountSat();
-            last = CoinSpend.signed(new FeeInput(parent.outPoint(0), sat, FeeInput.P2WPKH_WITNESS_SIZE), peer.end.node,
-                    List.of(new TransactionOutput(sat - 200, peer.end.node.coinScript())));
+        int descendants = 0;
+        for (; ledger.publish(List.of(last)).isEmpty(); descendants++) {
+            last = childOf(ChainTransaction.parse(last), kind);
         }
-        assertThat(ledger.publish(List.of(last)).orElseThrow()).contains("too-long-mempool-chain");
+        assertThat(descendants).isEqualTo(carveOut ? 24 : 63);
+        assertThat(ledger.publish(List.of(last)).orElseThrow())
+                .contains(carveOut ? "too-long-mempool-chain" : "too-large-cluster");
 
         hub.tell(new Command.OutputSpentUnconfirmed(chained.pair.funding, pinned.transaction()));
         hub.tell(new Command.Settle(0, FULFILLED, Optional.empty()));
-        while (ledger.height() < expiry - 1 && !hasTaken(HTLC_SAT)) {
+        while (ledger.height() < expiry - 1 && !hasTaken(kind.htlcSat)) {
             lookAndMine();
         }
-        assertThat(hasTaken(HTLC_SAT)).as("whether it is taken before it expires; refused: %s",
-                chained.book.refused()).isTrue();
-        hasPaidLittle();
+        boolean affordable = carveOut || kind != Descendants.BEYOND_BUDGET;
+        assertThat(hasTaken(kind.htlcSat)).as("whether it is taken before it expires; refused: %s",
+                chained.book.refused()).isEqualTo(affordable);
+        assertThat(chained.spender().map(spend -> spend.txid().equals(pinned.commitment().txid())))
+                .as("whether the commitment in a block is the peer's")
+                .isEqualTo(Optional.of(carveOut).filter(_ -> affordable));
+        assertThat(chained.book.feesSat(hub.end.node)).as("the hub's fees")
+                .isLessThan(carveOut ? HTLC_SAT / 100 : descendants * kind.feeSat + kind.besidesSat);
+    }
+
+    private Bytes childOf(ChainTransaction parent, Descendants kind) {
+        long sat = parent.outputs().getFirst().amountSat();
+        List<TransactionOutput> outputs = new ArrayList<>(Collections.nCopies(kind.ballast, BALLAST));
+        outputs.addFirst(new TransactionOutput(sat - kind.ballast * BALLAST.amountSat() - kind.feeSat,
+                peer.end.node.coinScript()));
+        return CoinSpend.signed(new FeeInput(parent.outPoint(0), sat, FeeInput.P2WPKH_WITNESS_SIZE), peer.end.node,
+                outputs);
     }
 
     /** The larger HTLC is pinned with its preimage. The peer would show that of the other when it is too late. */
