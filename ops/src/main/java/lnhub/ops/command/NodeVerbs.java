@@ -92,6 +92,8 @@ final class NodeVerbs {
         private int minConfs;
         @Option(names = "--label", description = "written beside the payment", converter = Arguments.Verbatim.class)
         private String label = "";
+        @Option(names = {"-f", "--force"}, description = "as in lncli; the command never asks")
+        private boolean force;
 
         @Override
         int ask(NodeClient node) {

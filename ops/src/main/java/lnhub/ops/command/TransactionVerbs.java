@@ -93,6 +93,8 @@ final class TransactionVerbs {
         private int target;
         @Option(names = "--budget", paramLabel = "SAT", description = "what it may cost (default: half of the output)")
         private long budget;
+        @Option(names = {"--immediate", "--force"}, description = "as in lncli; the fee is always raised at once")
+        private boolean immediate;
 
         @Override
         int ask(NodeClient node) {
@@ -113,6 +115,8 @@ final class TransactionVerbs {
         private int target;
         @Option(names = "--budget", paramLabel = "SAT", required = true, description = "what it may cost")
         private long budget;
+        @Option(names = {"--immediate", "--force"}, description = "as in lncli; the fee is always raised at once")
+        private boolean immediate;
 
         @Override
         int ask(NodeClient node) {

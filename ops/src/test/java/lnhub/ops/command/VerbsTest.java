@@ -125,6 +125,7 @@ class VerbsTest extends VerbsFixture {
         assertThat(json("newaddress", "p2wkh").path("address").asText()).isEqualTo("bcrt1qfake");
         assertThat(json("walletbalance").path("total_balance").asText()).isEqualTo("90");
         assertThat(json("sendcoins", "bcrt1qx", "5").path("txid").asText()).isEqualTo(FakeNode.FUNDING_TEXT);
+        json("sendcoins", "--force", "bcrt1qx", "5");
         assertThat(run("sendcoins", "bcrt1qx", "5", "--request-id", "")).isEqualTo(2);
         json("connect", FakeNode.PEER + "@127.0.0.1:9736");
         assertThat(node.last(String.class)).isEqualTo(FakeNode.PEER + "@127.0.0.1:9736");
@@ -328,7 +329,7 @@ class VerbsTest extends VerbsFixture {
         json("wallet", "labeltx", FakeNode.FUNDING_TEXT, "rent");
         assertThat(node.last(String.class)).isEqualTo("label rent false");
         assertThat(run("wallet", "labeltx", "00", "rent")).isEqualTo(2);
-        json("wallet", "bumpfee", FakeNode.FUNDING_TEXT + ":1", "--conf_target", "3");
+        json("wallet", "bumpfee", FakeNode.FUNDING_TEXT + ":1", "--conf_target", "3", "--immediate");
         assertThat(node.last(TransactionApi.RaiseFee.class).blocks()).hasValue(3);
     }
 
@@ -375,7 +376,7 @@ class VerbsTest extends VerbsFixture {
         assertThat(err.toString()).contains("NODE_KEY is missing");
         assertThat(run("lookupinvoice", "xyz")).isEqualTo(2);
         assertThat(err.toString()).contains("must be hexadecimal");
-        assertThat(run("fwdinghistory", "--start_time", "yesterday")).isEqualTo(2);
+        assertThat(run("fwdinghistory", "--start_time", "soon")).isEqualTo(2);
     }
 
     /** What the node has lost is behind what it knows: so channel.backup is written. */
