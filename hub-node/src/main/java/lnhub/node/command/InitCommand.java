@@ -17,6 +17,7 @@ import lnhub.node.seed.Passphrase;
 import lnhub.node.seed.SeedFile;
 import lnhub.node.seed.Terminal;
 import lnhub.node.seed.TypedSeed;
+import lnhub.ops.command.TypedPeriod;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.signer.LocalNodeSigner;
 import picocli.CommandLine.Command;
@@ -61,7 +62,7 @@ final class InitCommand implements Callable<Integer> {
     private boolean restore;
 
     @Option(names = "--seed-date", paramLabel = "DATE", description = "with --restore: when that seed was made, like"
-            + " 2026-12-31; the wallet reads the chain from then on")
+            + " 2026-12-31; the wallet reads the chain from then on", converter = TypedPeriod.FirstDay.class)
     private Optional<LocalDate> seedDate;
 
     @Option(names = "--cluster", arity = "0..1", fallbackValue = "3", paramLabel = "HOSTS", description = "make an"

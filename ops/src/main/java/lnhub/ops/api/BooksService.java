@@ -84,7 +84,7 @@ final class BooksService extends BooksGrpc.BooksImplBase {
         Instant before = switch (request.getTimeSpecCase()) {
             case DELETE_BEFORE_TIME -> {
                 Refusals.within("delete_before_time", request.getDeleteBeforeTime(), 0, midnightMs(LAST_DAY) / 1000);
-                yield Instant.ofEpochSecond(request.getDeleteBeforeTime()).plusMillis(1);
+                yield Instant.ofEpochSecond(request.getDeleteBeforeTime());
             }
             case DELETE_BEFORE_DURATION -> {
                 String age = request.getDeleteBeforeDuration().strip();

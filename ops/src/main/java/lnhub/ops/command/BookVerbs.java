@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Scanner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,25 +28,19 @@ final class BookVerbs {
     /** Of a period. */
     abstract static class PeriodVerb extends TextVerb {
         @Option(names = "--from", paramLabel = "DATE", description = "the first day, month or year, in UTC:"
-                + " 2026-03-01, March 2026, 30 days ago (default: the first entry)")
-        private String from;
-        @Option(names = "--to", paramLabel = "DATE", description = "the last one, which is included (default: today)")
-        private String to;
+                + " 2026-03-01, March 2026, 30 days ago (default: the first entry)",
+                converter = TypedPeriod.FirstDay.class)
+        private LocalDate from;
+        @Option(names = "--to", paramLabel = "DATE", description = "the last one, which is included (default: today)",
+                converter = TypedPeriod.LastDay.class)
+        private LocalDate to;
 
         final String from() {
-            return from == null ? "" : period("--from", from).first().toString();
+            return from == null ? "" : from.toString();
         }
 
         final String to() {
-            return to == null ? "" : period("--to", to).last().toString();
-        }
-
-        private TypedPeriod period(String option, String text) {
-            try {
-                return TypedPeriod.parse(text, LocalDate.now(ZoneOffset.UTC));
-            } catch (IllegalArgumentException unreadable) {
-                throw wrong(option + ": " + unreadable.getMessage());
-            }
+            return to == null ? "" : to.toString();
         }
     }
 
@@ -138,7 +131,8 @@ final class BookVerbs {
         private final InputStream answers;
         @Option(names = "--age", description = "all that are older, as in -24h, -30d, -1M or -1y")
         private String age;
-        @Option(names = "--before", paramLabel = "SECONDS", description = "all until this Unix time")
+        @Option(names = "--before", paramLabel = "TIME", description = "all before it: " + TypedPeriod.TIME_HELP,
+                converter = TypedPeriod.Start.class)
         private Long before;
         @Option(names = {"-f", "--force"}, description = "do not ask")
         private boolean force;

@@ -24,9 +24,11 @@ final class LedgerVerbs {
         private boolean forwards;
         @Option(names = "--count_total_payments", description = "say how many there are in all")
         private boolean count;
-        @Option(names = "--creation_date_start", description = "seconds since 1970")
+        @Option(names = "--creation_date_start", paramLabel = "TIME", description = TypedPeriod.TIME_HELP,
+                converter = TypedPeriod.Start.class)
         private long start;
-        @Option(names = "--creation_date_end", description = "seconds since 1970")
+        @Option(names = "--creation_date_end", paramLabel = "TIME", description = "the same; a day is included",
+                converter = TypedPeriod.End.class)
         private long end;
         @Option(names = "--omit_hops", description = "without the hops of their routes")
         private boolean omitHops;
@@ -50,9 +52,11 @@ final class LedgerVerbs {
         private long most;
         @Option(names = "--paginate-forwards", description = "the oldest ones first")
         private boolean forwards;
-        @Option(names = "--creation_date_start", description = "seconds since 1970")
+        @Option(names = "--creation_date_start", paramLabel = "TIME", description = TypedPeriod.TIME_HELP,
+                converter = TypedPeriod.Start.class)
         private long start;
-        @Option(names = "--creation_date_end", description = "seconds since 1970")
+        @Option(names = "--creation_date_end", paramLabel = "TIME", description = "the same; a day is included",
+                converter = TypedPeriod.End.class)
         private long end;
 
         @Override

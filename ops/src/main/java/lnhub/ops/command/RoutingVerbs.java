@@ -1,9 +1,7 @@
 package lnhub.ops.command;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import lnhub.ops.lnrpc.ChannelGraphRequest;
 import lnhub.ops.lnrpc.FeeLimit;
 import lnhub.ops.lnrpc.FeeReportRequest;
@@ -19,9 +17,6 @@ import picocli.CommandLine.Parameters;
 
 /** The graph, fees and what was forwarded. */
 final class RoutingVerbs {
-    private static final Map<String, Long> SECONDS = Map.of("s", 1L, "m", 60L, "h", 3600L, "d", 86_400L,
-            "w", 604_800L, "M", 2_629_800L, "y", 31_557_600L);
-
     private RoutingVerbs() {
     }
 
@@ -168,15 +163,16 @@ final class RoutingVerbs {
 
     @Command(name = "fwdinghistory", description = "List settled forwards, oldest first.")
     static final class FwdingHistory extends Verb {
-        @Parameters(arity = "0..1", index = "0", paramLabel = "START_TIME")
-        private String start;
-        @Parameters(arity = "0..1", index = "1", paramLabel = "END_TIME")
-        private String end;
-        @Option(names = "--start_time", description = "seconds since 1970, or back from now as -2d (s m h d w M y);"
-                + " default: -1d")
-        private String startFlag;
-        @Option(names = "--end_time", description = "the same; default: now")
-        private String endFlag;
+        @Parameters(arity = "0..1", index = "0", paramLabel = "START_TIME", converter = TypedPeriod.Start.class)
+        private Long start;
+        @Parameters(arity = "0..1", index = "1", paramLabel = "END_TIME", converter = TypedPeriod.End.class)
+        private Long end;
+        @Option(names = "--start_time", paramLabel = "TIME", description = TypedPeriod.TIME_HELP + "; default: -1d",
+                defaultValue = "-1d", converter = TypedPeriod.Start.class)
+        private long startFlag;
+        @Option(names = "--end_time", paramLabel = "TIME", description = "the same; a day is included; default: now",
+                converter = TypedPeriod.End.class)
+        private long endFlag;
         @Option(names = "--index_offset", description = "how many to skip")
         private int indexOffset;
         @Option(names = "--max_events", description = "how many at most (default: 100, up to 50000)")
@@ -192,24 +188,10 @@ final class RoutingVerbs {
 
         @Override
         int ask(NodeClient node) {
-            String from = start != null ? start : startFlag;
-            String to = end != null ? end : endFlag;
             return print(node.lightning().forwardingHistory(ForwardingHistoryRequest.newBuilder()
-                    .setStartTime(time(from == null ? "-1d" : from)).setEndTime(to == null ? 0 : time(to))
+                    .setStartTime(start != null ? start : startFlag).setEndTime(end != null ? end : endFlag)
                     .setIndexOffset(indexOffset).setNumMaxEvents(maxEvents).addAllIncomingChanIds(incoming)
                     .addAllOutgoingChanIds(outgoing).setPeerAliasLookup(!withoutAliases).build()));
-        }
-
-        private long time(String text) {
-            if (text.matches("[0-9]{1,10}")) {
-                return Long.parseLong(text);
-            }
-            if (text.matches("-[0-9]{1,9}[smhdwMy]")) {
-                long unit = SECONDS.get(text.substring(text.length() - 1));
-                long back = Long.parseLong(text.substring(1, text.length() - 1)) * unit;
-                return Math.max(0, Instant.now().getEpochSecond() - back);
-            }
-            throw wrong("a time must be seconds since 1970 or like -2d, got " + text);
         }
     }
 }

@@ -42,7 +42,9 @@ class BookVerbsTest extends VerbsFixture {
     @CsvSource({"books check, 1, wallet", "books check --json, 1, balanced", "books --by color, 2, channel or peer",
         "books --from 3/4/2026, 2, two days", "books export --csv --json, 2, either",
         "deletefwdhistory -f, 2, either --age or --before", "deletefwdhistory -f --age soon, 1, soon",
-        "deletefwdhistory -f --age -30d, 0, events_deleted"})
+        "deletefwdhistory -f --age -30d, 0, events_deleted", "deletefwdhistory -f --before 20251231, 2, no plausible",
+        "deletefwdhistory -f --before 2025-12-31, 0, events_deleted", "books --to 2026-01-08T09:30, 2, in UTC",
+        "listinvoices --creation_date_start 20251231, 2, no plausible"})
     void theExitCodeTellsTheOutcome(String line, int status, String printed) {
         assertThat(run(line.split(" "))).as(err.toString()).isEqualTo(status);
         assertThat(out.toString() + err).contains(printed);
