@@ -42,6 +42,10 @@ public interface PsbtApi {
         record Whole(Bytes psbt) implements Template {
         }
 
+        /** The same for our part of a splice, where peers want a taproot input to pay as much as a P2WPKH one. */
+        record Contribution(Bytes psbt) implements Template {
+        }
+
         /** The same. @param amountsSat by address */
         record Payments(List<OutPoint> inputs, Map<String, Long> amountsSat) implements Template {
         }

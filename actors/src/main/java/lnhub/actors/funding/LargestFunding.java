@@ -6,6 +6,7 @@ import lnhub.actors.StageFailure;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
+import lnhub.actors.services.SendAllFee;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.units.Bytes;
@@ -33,7 +34,9 @@ final class LargestFunding {
     /** @return satoshi; refuses when no channel may be that small */
     static CompletionStage<Long> find(ApiServices services, int feeratePerKw, CoinChoice coins) {
         LargestFunding funding = new LargestFunding(services, feeratePerKw, coins);
-        return Refusals.ofWallet(ExpectedChannels.count(services, 1, () -> services.chain().wallet().balance()
+        SendAllFee fee = new SendAllFee(SCRIPT.length(), policy(services).minFundingSat(), coins);
+        return Refusals.ofWallet(ExpectedChannels.count(services, 1, () -> fee
+                .checkedBalance(services.chain().wallet(), feeratePerKw)
                 .thenCompose(balance -> funding.attempt(Math.min(balance.confirmedSat(), policy(services)
                         .maxFundingSat()), ATTEMPTS))));
     }

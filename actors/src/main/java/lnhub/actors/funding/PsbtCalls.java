@@ -14,14 +14,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import lnhub.actors.StageFailure;
 import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.WalletApi.Coin;
+import lnhub.actors.chain.FreeUtxos;
 import lnhub.actors.chain.InsufficientFunds;
-import lnhub.actors.chain.Unspent;
+import lnhub.actors.chain.SpendingLimits;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.AwakeChannels;
 import lnhub.actors.services.ChosenFeerate;
 import lnhub.actors.services.Refusals;
-import lnhub.protocol.claims.FeeCoins;
 import lnhub.protocol.psbt.Psbt;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.Taproot;
@@ -165,15 +165,19 @@ public final class PsbtCalls implements PsbtApi {
     private static void requireReserve(PsbtTemplate.Plan plan, Purse purse, long leasedSat) {
         Wallet.Balance balance = purse.balance;
         Set<OutPoint> taken = Set.copyOf(plan.coins().stream().map(Coin::outPoint).toList());
-        long crumbsSat = purse.coins.stream().filter(coin -> !coin.locked()).map(Wallet.Coin::output)
-                .filter(coin -> coin.confirmations() > 0 && !taken.contains(coin.outPoint())
-                        && FeeCoins.isCrumb(coin.scriptPubkey(), coin.amountSat()))
-                .mapToLong(Unspent::amountSat).sum();
+        FreeUtxos free = FreeUtxos.of(purse.coins);
+        long uncountedSat = new FreeUtxos(free.all().stream().filter(utxo -> !taken.contains(utxo.outPoint())).toList())
+                .uncountedSat();
         long takenSat = plan.coins().stream().mapToLong(Coin::amountSat).sum();
         // An output of the template may be anybody's.
         long spentSat = plan.change() == PsbtTemplate.NO_CHANGE ? takenSat - plan.changeSat() : takenSat;
-        long spendableSat = balance.confirmedSat() + leasedSat - crumbsSat - balance.feeReserveSat();
+        long spendableSat = balance.confirmedSat() + leasedSat - uncountedSat - balance.feeReserveSat();
         if (spentSat > 0 && balance.feeReserveSat() > 0 && spentSat > spendableSat) {
+            try {
+                SpendingLimits.requireUsableReserve(free.forClaims(), balance.feeReserveSat());
+            } catch (IllegalArgumentException tooSmall) {
+                throw Refusals.precondition(tooSmall.getMessage());
+            }
             throw Refusals.precondition("the wallet " + new InsufficientFunds(spentSat, Math.max(0, spendableSat),
                     balance.feeReserveSat()).getMessage());
         }

@@ -5,15 +5,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.PsbtApi.Fund;
 import lnhub.actors.api.PsbtApi.Template;
 import lnhub.actors.api.WalletApi.Coin;
 import lnhub.actors.api.WalletApi.Cost;
+import lnhub.actors.chain.FeeRates;
+import lnhub.actors.chain.SpendingLimits;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.services.Refusals;
 import lnhub.actors.services.SpendingCost;
 import lnhub.protocol.psbt.Psbt;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.Taproot;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
@@ -25,10 +30,6 @@ public final class PsbtTemplate {
     private static final int REPLACEABLE = -3;
     private static final int VERSION = 2;
     private static final int MAX_OUTPUTS = 1_000;
-    private static final int TAPROOT_SIZE = 34;
-    private static final byte OP_1 = 0x51;
-    /** Of a taproot output that its key spends. */
-    private static final long TAPROOT_WEIGHT = 4 * 41 + 1 + 1 + 64;
 
     private final Fund request;
     private final Psbt psbt;
@@ -51,6 +52,7 @@ public final class PsbtTemplate {
     static PsbtTemplate read(Fund request, Function<String, Bytes> scriptOf) {
         PsbtTemplate template = switch (request.template()) {
             case Template.Whole whole -> new PsbtTemplate(request, parse(whole.psbt()), false, NO_CHANGE);
+            case Template.Contribution part -> new PsbtTemplate(request, parse(part.psbt()), false, NO_CHANGE);
             case Template.Payments payments ->
                     new PsbtTemplate(request, Psbt.of(transaction(payments, scriptOf)), false, NO_CHANGE);
             case Template.Begun begun -> new PsbtTemplate(request, parse(begun.psbt()), true, begun.change());
@@ -84,9 +86,42 @@ public final class PsbtTemplate {
     /**
      * @param all  coins of the wallet
      * @param free those of them that may be taken
-     * @throws lnhub.actors.api.NodeApi.Refused when they do not suffice
+     * @throws lnhub.actors.api.NodeApi.Refused when they do not suffice, or the fee would take all that is moved
      */
     Plan plan(List<Wallet.Coin> all, List<Coin> free) {
+        IntPredicate wouldDo = perKw -> {
+            try {
+                return isWorthItsFee(plan(all, free, perKw));
+            } catch (Refused refused) {
+                return false;
+            }
+        };
+        try {
+            Plan plan = plan(all, free, request.feeratePerKw());
+            if (isWorthItsFee(plan)) {
+                return plan;
+            }
+        } catch (Refused refused) {
+            long paidSat = psbt.transaction().outputSat();
+            if (new SpendingCost(scriptLengths(), paidSat, request.feeratePerKw()).leastFeeSat() < paidSat
+                    || !wouldDo.test(FeeRates.FLOOR_PER_KW)) {
+                throw refused;
+            }
+        }
+        throw Refusals.invalid(SpendingLimits.feeTakesAll(request.feeratePerKw(), wouldDo));
+    }
+
+    /** The change is moved too if an output of the template takes it, or if the template pays only for data. */
+    private static boolean isWorthItsFee(Plan plan) {
+        long paidSat = plan.psbt.transaction().outputSat();
+        return plan.feeSat < paidSat + (plan.change != NO_CHANGE || paidSat == 0 ? plan.changeSat : 0);
+    }
+
+    private List<Integer> scriptLengths() {
+        return psbt.transaction().outputs().stream().map(output -> output.scriptPubkey().length()).toList();
+    }
+
+    private Plan plan(List<Wallet.Coin> all, List<Coin> free, int feeratePerKw) {
         Map<OutPoint, TransactionOutput> known = new HashMap<>();
         all.forEach(coin -> known.put(coin.output().outPoint(),
                 new TransactionOutput(coin.output().amountSat(), coin.output().scriptPubkey())));
@@ -100,15 +135,14 @@ public final class PsbtTemplate {
             givenSat += spent.amountSat();
             weight += weight(i, spent.scriptPubkey());
         }
-        List<TransactionOutput> outputs = psbt.transaction().outputs();
-        List<Integer> lengths = outputs.stream().map(output -> output.scriptPubkey().length()).toList();
         long paidSat = psbt.transaction().outputSat();
         if (begun) {
             requireNotFree(free);
-            return plan(told, free, new SpendingCost(lengths, paidSat, request.feeratePerKw(),
+            return plan(told, free, new SpendingCost(scriptLengths(), paidSat, feeratePerKw,
                     new SpendingCost.Given(inputs.size(), weight, givenSat)));
         }
-        SpendingCost cost = new SpendingCost(lengths, paidSat, request.feeratePerKw());
+        SpendingCost exact = new SpendingCost(scriptLengths(), paidSat, feeratePerKw);
+        SpendingCost cost = request.template() instanceof Template.Contribution ? exact.asP2wpkh() : exact;
         return inputs.isEmpty() ? plan(told, free, cost) : exactly(told, free, cost);
     }
 
@@ -120,12 +154,9 @@ public final class PsbtTemplate {
 
     /** Of what a signer will add nothing is known but the form of the output. */
     private static long weight(int input, Bytes script) {
-        if (script.length() == TAPROOT_SIZE && script.at(0) == OP_1) {
-            return TAPROOT_WEIGHT;
-        }
-        Refusals.check(script.length() == 22 && script.at(0) == 0, "what input " + input + " will weigh is not known:"
-                + " only those that spend P2WPKH and P2TR outputs can be completed");
-        return SpendingCost.INPUT_WEIGHT;
+        Refusals.check(Taproot.isScript(script) || script.length() == 22 && script.at(0) == 0, "what input " + input
+                + " will weigh is not known: only those that spend P2WPKH and P2TR outputs can be completed");
+        return SpendingLimits.inputWeight(script);
     }
 
     private boolean spends(Coin coin) {

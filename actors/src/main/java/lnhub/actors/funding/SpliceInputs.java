@@ -46,8 +46,8 @@ final class SpliceInputs {
         Bytes script = channel.funding().output().scriptPubkey();
         Psbt template = PsbtTemplate.paying(
                 List.of(new TransactionOutput(amountSat + SplicePlan.sharedInputFeeSat(feeratePerKw), script)));
-        return psbts.fund(new PsbtApi.Fund(new PsbtApi.Template.Whole(template.encode()), feeratePerKw, 1, 0, name,
-                PsbtApi.USUAL_LEASE_S)).thenCompose(funded -> {
+        return psbts.fund(new PsbtApi.Fund(new PsbtApi.Template.Contribution(template.encode()), feeratePerKw, 1, 0,
+                name, PsbtApi.USUAL_LEASE_S)).thenCompose(funded -> {
                     List<OutPoint> utxos = funded.leased().stream().map(PsbtApi.LeasedCoin::outPoint).toList();
                     List<TransactionOutput> change = Psbt.parse(funded.psbt()).transaction().outputs().stream()
                             .filter(output -> !output.scriptPubkey().equals(script))
@@ -87,7 +87,7 @@ final class SpliceInputs {
         }
         return Refusals.ofWallet(all).thenApply(_ -> {
             if (inputs.stream().mapToInt(input -> input.prevTx().length()).sum() > MAX_PREV_TX_BYTES) {
-                throw Refusals.precondition("the splice needs too many UTXOs: join them first with sendcoins");
+                throw Refusals.precondition("the splice needs too many UTXOs: run hub wallet consolidate first");
             }
             return inputs.size() == utxos.size() ? List.copyOf(inputs) : List.of();
         });

@@ -19,7 +19,9 @@ import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.chain.FeeRates;
+import lnhub.actors.chain.FreeUtxos;
 import lnhub.actors.chain.Published;
+import lnhub.actors.chain.SpendingLimits;
 import lnhub.actors.chain.Unmined;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
@@ -39,8 +41,10 @@ import lnhub.protocol.channel.closing.CloseCpfp;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ChildTransaction;
 import lnhub.protocol.claims.ClaimRequest;
+import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.core.Transaction;
@@ -266,9 +270,28 @@ final class TransactionCalls implements TransactionApi {
                     Refusals.precondition("no transaction of this channel waits for a block that we could pay for"));
             Command.Hasten haste = new Command.Hasten(feeratePerKw, mostSat);
             CompletionStage<?> possible = closing.state() instanceof Closing agreed ? requireChild(agreed, haste)
-                    : CompletableFuture.completedFuture(null);
+                    : requireReach((OnChain) closing.state(), haste);
             return possible.thenCompose(yes -> services.order(closing.ref(), new ChannelCommand.Tell(haste)));
         });
+    }
+
+    /** A child that cannot reach the feerate would spend its whole budget, and leave the commitment waiting. */
+    private CompletionStage<Void> requireReach(OnChain forced, Command.Hasten haste) {
+        return Refusals.ofWallet(services.chain().wallet().utxos()).thenAccept(coins -> forced.transaction()
+                .map(commitment -> CommitmentCpfp.of(forced, commitment)).ifPresent(cpfp -> {
+                    List<FeeInput> utxos = CommitmentCpfp.utxos(forced, FreeUtxos.of(coins).forClaims());
+                    requireReach(haste, cpfp.highestPerKw(utxos, haste.budgetSat()),
+                            cpfp.highestPerKw(utxos, Long.MAX_VALUE) >= haste.feeratePerKw() ? "allow more (budget)"
+                                    : "the wallet's confirmed UTXOs pay for no more within the limit on inputs, so"
+                                            + " deposit more, or merge small ones with \"hub wallet consolidate\"");
+                }));
+    }
+
+    private static void requireReach(Command.Hasten haste, long highestPerKw, String remedy) {
+        if (highestPerKw < haste.feeratePerKw()) {
+            throw Refusals.precondition("nothing was paid, since a child cannot reach that feerate within "
+                    + haste.budgetSat() + " sat: " + SpendingLimits.highest(highestPerKw) + "; " + remedy);
+        }
     }
 
     /** The channel does not know whose its close address is: the wallet does when it signs. */
@@ -277,6 +300,11 @@ final class TransactionCalls implements TransactionApi {
                 .hastyChild(haste, (int) FeePolicy.lowestPerKw(services.chain().view()::feerateWithin))
                 .orElseThrow(() -> Refusals.precondition("the close pays that fee rate already, or " + haste.budgetSat()
                         + " sat out of our share do not pay for more: choose a higher rate, or allow more (budget)"));
+        ChainTransaction close = ChainTransaction.parse(agreed.transaction());
+        requireReach(haste, ChildTransaction.highestPerKw(
+                close.outputs().get(ChainTransaction.parse(child).inputs().getFirst().outPoint().index()),
+                new ClaimRequest.Unconfirmed(weight(agreed.transaction()), agreed.feeSat(close)), haste.budgetSat()),
+                "the child pays out of our share, as far as you allow (budget)");
         return services.chain().wallet().signFeeInputs(child, Optional.of(agreed.transaction()))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         StageFailure.cause(failure) instanceof IllegalArgumentException
@@ -304,8 +332,11 @@ final class TransactionCalls implements TransactionApi {
             throw Refusals.precondition("the mempool does not have the transaction at the moment, and only who has made"
                     + " it knows what it pays");
         }
-        return new ClaimRequest.Unconfirmed(Transaction.read(ByteBuffer.wrap(row.raw().toArray())).getWeight(),
-                row.feeSat());
+        return new ClaimRequest.Unconfirmed(weight(row.raw()), row.feeSat());
+    }
+
+    static int weight(Bytes transaction) {
+        return Transaction.read(ByteBuffer.wrap(transaction.toArray())).getWeight();
     }
 
     private CompletionStage<Bytes32> raise(WalletTransactions.Row parent, ClaimRequest.Unconfirmed unpaid, Unspent coin,
@@ -322,7 +353,10 @@ final class TransactionCalls implements TransactionApi {
         Bytes child = ChildTransaction.of(ChainTransaction.parse(parent.raw()), coin.outPoint().index(),
                 unpaid, feerate, mostSat).orElseThrow(() ->
                         Refusals.precondition("it would cost more than " + mostSat + " sat, or leave nothing of the"
-                                + " coin: choose a lower fee rate, or allow more (budget)"));
+                                + " coin: choose a lower fee rate, or allow more (budget); "
+                                + SpendingLimits.highest(ChildTransaction.highestPerKw(
+                                        new TransactionOutput(coin.amountSat(), coin.scriptPubkey()), unpaid,
+                                        mostSat))));
         // Not by what the parent shows: a payment that was refused meanwhile is forgotten, and its change with it.
         return services.chain().wallet().signFeeInputs(child, Optional.empty()).thenCompose(signed ->
                 WalletCalls.certain("", "look for the child " + ChainTransaction.parse(signed).txid().reversed(),

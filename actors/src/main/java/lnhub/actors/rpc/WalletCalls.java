@@ -11,6 +11,7 @@ import lnhub.actors.api.NodeApi.SendCoins;
 import lnhub.actors.api.NodeApi.WalletBalance;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.FeeRates;
+import lnhub.actors.chain.FreeUtxos;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Wallet;
@@ -22,6 +23,7 @@ import lnhub.actors.services.AwakeChannels;
 import lnhub.actors.services.ChosenFeerate;
 import lnhub.actors.services.Errand;
 import lnhub.actors.services.Refusals;
+import lnhub.actors.services.SendAllFee;
 import lnhub.protocol.sweep.SweepPromise;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.TransactionOutput;
@@ -50,10 +52,15 @@ final class WalletCalls {
 
     CompletionStage<WalletBalance> balance() {
         NodeChannels channels = services.channels().all();
-        return Refusals.ofWallet(services.chain().wallet().balance()).thenApply(balance ->
-                new WalletBalance(balance.confirmedSat(), balance.unconfirmedSat(), balance.lockedSat(),
-                        balance.feeReserveSat(), SweepPromise.feeratePerKw(balance.confirmedSat(),
-                                channels.withAnchors(), channels.mostSlots())));
+        Wallet wallet = services.chain().wallet();
+        return Refusals.ofWallet(wallet.balance().thenCombine(wallet.utxos(), (balance, coins) -> {
+            FreeUtxos free = FreeUtxos.of(coins);
+            // The list of UTXOs also has block rewards that are not mature.
+            long promisedPerKw = Math.min(free.worth().promisedPerKw(channels.withAnchors(), channels.mostSlots()),
+                    SweepPromise.feeratePerKw(balance.confirmedSat(), channels.withAnchors(), channels.mostSlots()));
+            return new WalletBalance(balance.confirmedSat(), balance.unconfirmedSat(), balance.lockedSat(),
+                    balance.feeReserveSat(), promisedPerKw, balance.confirmedSat() - free.forReserveSat(balance));
+        }));
     }
 
     /**
@@ -92,7 +99,8 @@ final class WalletCalls {
         Refusals.within("the fee rate in sat per 1000 weight units", feerate, FeeRates.FLOOR_PER_KW,
                 MAX_FEERATE_PER_KW);
         if (request.all()) {
-            return Refusals.ofWallet(services.chain().wallet().balance()).thenCompose(balance ->
+            SendAllFee fee = new SendAllFee(script.length(), LEAST_SAT, request.coins());
+            return Refusals.ofWallet(fee.checkedBalance(services.chain().wallet(), feerate)).thenCompose(balance ->
                     certain(request.requestId(), sendAll(name, script, Math.max(LEAST_SAT, balance.confirmedSat()),
                             feerate, request.coins(), errand)));
         }

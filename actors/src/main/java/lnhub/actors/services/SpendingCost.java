@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.WalletApi.Coin;
 import lnhub.actors.api.WalletApi.Cost;
+import lnhub.actors.chain.SpendingLimits;
 
 /**
  * What a transaction would cost, with coins as the wallet takes them: the smallest that suffices alone, else the
@@ -14,14 +16,13 @@ import lnhub.actors.api.WalletApi.Cost;
 public final class SpendingCost {
     /** Of a P2WPKH output. */
     private static final long DUST_LIMIT_SAT = 294;
-    private static final int CHANGE_SCRIPT_LENGTH = 22;
-    /** Outpoint, empty script, sequence; then a signature of 72 bytes and the key. */
-    public static final long INPUT_WEIGHT = 4 * 41 + 2 + 72 + 1 + 33;
+    static final int CHANGE_SCRIPT_LENGTH = 22;
 
     private final List<Integer> scriptLengths;
     private final long amountSat;
     private final int perKw;
     private final Given given;
+    private final long leastInputWeight;
 
     /** Inputs that the transaction has already. */
     public record Given(int inputs, long weight, long amountSat) {
@@ -34,10 +35,24 @@ public final class SpendingCost {
     }
 
     public SpendingCost(List<Integer> scriptLengths, long amountSat, int perKw, Given given) {
+        this(scriptLengths, amountSat, perKw, given, 0);
+    }
+
+    private SpendingCost(List<Integer> scriptLengths, long amountSat, int perKw, Given given, long leastInputWeight) {
+        this.leastInputWeight = leastInputWeight;
         this.scriptLengths = scriptLengths;
         this.amountSat = amountSat;
         this.perKw = perKw;
         this.given = given;
+    }
+
+    /** The same where a taproot input must pay as much as a P2WPKH one. */
+    public SpendingCost asP2wpkh() {
+        return new SpendingCost(scriptLengths, amountSat, perKw, given, SpendingLimits.P2WPKH_WEIGHT);
+    }
+
+    static boolean isWorthSpending(Coin coin, int perKw) {
+        return coin.amountSat() > SpendingLimits.inputWeight(coin.scriptPubkey()) * perKw / 1000;
     }
 
     public Cost with(List<Coin> coins) {
@@ -48,7 +63,7 @@ public final class SpendingCost {
     public Cost of(List<Coin> chosen) {
         List<Integer> withChange = new ArrayList<>(scriptLengths);
         withChange.add(CHANGE_SCRIPT_LENGTH);
-        long feeSat = feeSat(chosen.size(), withChange);
+        long feeSat = feeSat(chosen, withChange);
         long leftSat = leftSat(chosen);
         boolean change = leftSat - feeSat >= DUST_LIMIT_SAT;
         return new Cost(change ? feeSat : leftSat, perKw, chosen.stream().map(Coin::outPoint).toList());
@@ -56,7 +71,7 @@ public final class SpendingCost {
 
     /** The same when one of the outputs takes all that is left. */
     public Cost withoutChange(List<Coin> chosen) {
-        return new Cost(feeSat(chosen.size(), scriptLengths), perKw, chosen.stream().map(Coin::outPoint).toList());
+        return new Cost(feeSat(chosen, scriptLengths), perKw, chosen.stream().map(Coin::outPoint).toList());
     }
 
     /** For the fee and the change. */
@@ -65,41 +80,61 @@ public final class SpendingCost {
     }
 
     public List<Coin> choose(List<Coin> coins) {
-        if (given.inputs > 0 && given.amountSat >= amountSat + feeSat(0, scriptLengths)) {
+        if (given.inputs > 0 && given.amountSat >= amountSat + feeSat(List.of(), scriptLengths)) {
             return List.of();
         }
         Comparator<Coin> bySize = Comparator.comparingLong(Coin::amountSat);
-        long aloneSat = amountSat - given.amountSat + feeSat(1, scriptLengths);
-        Optional<Coin> alone = coins.stream().filter(coin -> coin.amountSat() >= aloneSat).min(bySize);
+        Optional<Coin> alone = coins.stream()
+                .filter(coin -> leftSat(List.of(coin)) >= feeSat(List.of(coin), scriptLengths)).min(bySize);
         if (alone.isPresent()) {
             return List.of(alone.get());
         }
         List<Coin> chosen = new ArrayList<>();
         long leftSat = leftSat(chosen);
-        for (Coin coin : coins.stream().sorted(bySize.reversed()).toList()) {
+        long weight = 0;
+        for (Coin coin : coins.stream().filter(each -> isWorthSpending(each, perKw)).sorted(bySize.reversed())
+                .toList()) {
             chosen.add(coin);
             leftSat += coin.amountSat();
-            if (leftSat >= feeSat(chosen.size(), scriptLengths)) {
+            weight += weight(coin);
+            if (leftSat >= feeSat(chosen.size(), weight, scriptLengths)) {
+                Refusals.check(chosen.size() <= SpendingLimits.MAX_INPUTS, SpendingLimits.tooManyInputs());
                 return chosen;
             }
         }
-        requireEnough(chosen);
-        return chosen;
+        throw insufficient(coins);
     }
 
     /** @throws lnhub.actors.api.NodeApi.Refused when they do not pay for all and the fee */
     public void requireEnough(List<Coin> chosen) {
-        long feeSat = feeSat(Math.max(1, chosen.size()), scriptLengths);
-        if (chosen.isEmpty() || leftSat(chosen) < feeSat) {
-            throw Refusals.precondition("insufficient funds available to construct transaction: "
-                    + (leftSat(chosen) + amountSat) + " sat are free, " + (amountSat + feeSat) + " are needed");
+        if (chosen.isEmpty() || leftSat(chosen) < feeSat(chosen, scriptLengths)) {
+            throw insufficient(chosen);
         }
     }
 
-    private long feeSat(int inputs, List<Integer> scripts) {
+    /** With one input and without change. */
+    public long leastFeeSat() {
+        return feeSat(1, SpendingLimits.P2WPKH_WEIGHT, scriptLengths);
+    }
+
+    private Refused insufficient(List<Coin> coins) {
+        return Refusals.precondition("insufficient funds available to construct transaction: "
+                + (leftSat(coins) + amountSat) + " sat are free, "
+                + (amountSat + (coins.isEmpty() ? leastFeeSat() : feeSat(coins, scriptLengths))) + " are needed");
+    }
+
+    private long weight(Coin coin) {
+        return Math.max(leastInputWeight, SpendingLimits.inputWeight(coin.scriptPubkey()));
+    }
+
+    private long feeSat(List<Coin> inputs, List<Integer> scripts) {
+        return feeSat(inputs.size(), inputs.stream().mapToLong(this::weight).sum(), scripts);
+    }
+
+    private long feeSat(int inputs, long inputsWeight, List<Integer> scripts) {
         long outputs = scripts.stream().mapToLong(length -> 8 + countSize(length) + length).sum();
         long size = 4 + countSize(inputs + given.inputs) + countSize(scripts.size()) + outputs + 4;
-        return Math.ceilDiv((size * 4 + 2 + inputs * INPUT_WEIGHT + given.weight) * perKw, 1000L);
+        return Math.ceilDiv((size * 4 + 2 + inputsWeight + given.weight) * perKw, 1000L);
     }
 
     private static int countSize(int value) {

@@ -1,10 +1,8 @@
 package lnhub.actors.wallet;
 
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -14,12 +12,13 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.ChainView;
+import lnhub.actors.chain.FreeUtxos;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.FeeCoins;
+import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
@@ -102,11 +101,11 @@ public final class WalletShare {
     }
 
     private CompletionStage<?> ask(Wallet wallet, ChainView view, int height, BooleanSupplier counted) {
-        return wallet.balance().thenCompose(all -> {
-            confirmedSat = all.confirmedSat();
-            return wallet.utxos().thenCompose(coins ->
-                    staying(wallet, useful(all, coins, view.feerateWithin(SOON)), coins));
-        }).whenComplete((has, failure) -> {
+        return wallet.balance().thenCompose(all -> wallet.utxos().thenCompose(coins -> {
+            FreeUtxos free = FreeUtxos.of(coins);
+            confirmedSat = free.forReserveSat(all);
+            return staying(wallet, useful(all, free, view.feerateWithin(SOON)), coins);
+        })).whenComplete((has, failure) -> {
             if (failure != null) {
                 confirmedSat = 0;
                 silent(height, StageFailure.cause(failure));
@@ -118,7 +117,7 @@ public final class WalletShare {
         });
     }
 
-    /** The wallet's confirmed balance at the last poll; 0 if that has failed. */
+    /** What of the confirmed balance counted for the reserve at the last poll; 0 if that has failed. */
     public long confirmedSat() {
         return confirmedSat;
     }
@@ -149,15 +148,14 @@ public final class WalletShare {
 
     /**
      * Without what it costs to spend the free coins: anybody can send so small ones that nothing else is left of them.
-     * One coin is in the weight of every claim.
+     * One coin is in the weight of every claim, and a claim has room for only so many small ones.
      */
-    private static Wallet.Balance useful(Wallet.Balance all, List<Wallet.Coin> coins, int feeratePerKw) {
-        List<Unspent> free = coins.stream().filter(coin -> !coin.locked()).map(Wallet.Coin::output)
-                .filter(coin -> coin.confirmations() > 0).toList();
-        Optional<Unspent> planned = free.stream().filter(coin -> FeeCoins.isSpentByClaims(coin.scriptPubkey()))
-                .max(Comparator.comparingLong(Unspent::amountSat));
-        long wastedSat = free.stream().filter(coin -> !planned.equals(Optional.of(coin)))
-                .mapToLong(coin -> FeeCoins.wastedSat(coin.scriptPubkey(), coin.amountSat(), feeratePerKw)).sum();
+    private static Wallet.Balance useful(Wallet.Balance all, FreeUtxos free, int feeratePerKw) {
+        List<FeeInput> counted = free.worth().counted();
+        long wastedSat = free.sumSat() - counted.stream().mapToLong(FeeInput::amountSat).sum();
+        wastedSat += counted.stream().skip(1)
+                .mapToLong(utxo -> Math.min(utxo.amountSat(), Math.ceilDiv((long) utxo.weight() * feeratePerKw, 1000)))
+                .sum();
         return new Wallet.Balance(Math.max(0, all.confirmedSat() - wastedSat), all.unconfirmedSat(), all.lockedSat(),
                 all.feeReserveSat());
     }

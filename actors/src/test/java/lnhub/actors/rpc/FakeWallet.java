@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Unspent;
@@ -59,6 +60,14 @@ public final class FakeWallet implements Wallet {
     volatile boolean chainIsSilent;
     /** Whether it still reads the chain: nobody waits so long for an answer, and it does later what it was asked. */
     volatile boolean readsTheChain;
+
+    /** These are all that it has, confirmed and free. */
+    void holds(int count, long eachSat, Bytes script) {
+        coins = IntStream.range(0, count).mapToObj(index -> new Coin(
+                new Unspent(new OutPoint(TestStates.bytes32(80), index), eachSat, script, 590, 11), "bcrt1q", false))
+                .toList();
+        confirmedSat = count * eachSat;
+    }
 
     @Override
     public CompletionStage<String> newTaprootAddress() {

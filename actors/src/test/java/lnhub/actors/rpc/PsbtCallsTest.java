@@ -20,6 +20,7 @@ import lnhub.actors.api.PsbtApi.LeasedCoin;
 import lnhub.actors.api.PsbtApi.Template;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.funding.PsbtTemplate;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.psbt.Psbt;
 import lnhub.protocol.transactions.OutPoint;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The wallet has coins 1, 2 and 3 of 60,000, 100,000 and 30,000 sat, the last one for a channel. */
 class PsbtCallsTest {
@@ -132,6 +135,33 @@ class PsbtCallsTest {
                 () -> psbts.fund(fund(pay(20_000, TestStates.funding(3)))));
         assertRefused(Code.FAILED_PRECONDITION, "insufficient funds available",
                 () -> psbts.fund(fund(pay(60_000, TestStates.funding(1)))));
+    }
+
+    /** 111 vB at 3 sat/vB. As a P2WPKH it would have 122, and peers of a splice count it so. */
+    @Test
+    void aTaprootInputHasItsOwnWeight() throws Exception {
+        Bytes taproot = Bytes.fromHex("5120" + "ab".repeat(32));
+        Bytes psbt = PsbtTemplate.paying(List.of(new TransactionOutput(23_450 - 336, taproot))).encode();
+        hub.wallet.holds(1, 23_450, taproot);
+        assertRefused(Code.FAILED_PRECONDITION, "insufficient funds",
+                () -> psbts.fund(new Fund(new Template.Contribution(psbt), 750, 0, 0, NAME, 600)));
+        assertThat(TestHub.get(psbts.fund(new Fund(new Template.Whole(psbt), 750, 0, 0, NAME, 600))).leased())
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1     | 900000 | 0       | 15000  | 160 | INVALID_ARGUMENT    | would do is 106 sat/vB
+            1     | 15000  | 0       | 10000  | 160 | INVALID_ARGUMENT    | would do is 45 sat/vB
+            19600 | 1000   | 0       | 500000 | 2   | INVALID_ARGUMENT    | more than 500 UTXOs
+            19600 | 1000   | 2160000 | 100000 | 2   | FAILED_PRECONDITION | hub wallet consolidate
+            """)
+    void whatIsBeyondTheLimitsIsRefused(int utxos, long eachSat, long reserveSat, long paidSat, int satPerVbyte,
+            Code code, String told) {
+        hub.wallet.holds(utxos, eachSat, FakeSigner.SCRIPT);
+        hub.wallet.feeReserveSat = reserveSat;
+        assertRefused(code, told, () -> psbts.fund(new Fund(pay(paidSat), satPerVbyte * 250, 0, 0, NAME, 600)));
+        assertThat(hub.wallet.leases).isEmpty();
     }
 
     @Test

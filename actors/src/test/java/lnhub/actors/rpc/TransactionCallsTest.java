@@ -38,6 +38,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** About a transaction in no block that pays the wallet 100,000 sat, and a fee of 100. */
 @Tag("ci")
@@ -372,5 +374,29 @@ class TransactionCallsTest {
                 .isEqualTo(new ChannelCommand.Tell(new Command.Hasten(5_000, 900)));
         assertThatThrownBy(() -> transactions.hastenClose(funding, 5_000, 0)).isInstanceOf(Refused.class)
                 .hasMessageContaining("budget must say what it may cost");
+    }
+
+    /** The commitment pays nothing, and weighs 334. A child with one UTXO weighs 854. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1     | 500000 | 5000   | would do is 16 sat/vB; allow more (budget)
+            19600 | 1000   | 900000 | would do is 14 sat/vB; the wallet's confirmed UTXOs pay for no more
+            0     | 0      | 900000 | no feerate would do; the wallet's confirmed UTXOs pay for no more
+            """)
+    void aBumpThatCannotReachItsFeerateIsRefused(int utxos, long eachSat, long budgetSat, String told)
+            throws Exception {
+        Bytes commitment = Bytes.fromHex(RAW.toHex().replace("a086010000000000", "40420f0000000000"));
+        hub.show(1, hub.show(1, TestStates.normal(1)).apply(new Event.ForceCloseStarted("asked", commitment)));
+        hub.wallet.holds(utxos, eachSat, FakeSigner.SCRIPT);
+
+        assertRefused(transactions.hastenClose(TestStates.funding(1), 7_500, budgetSat), Code.FAILED_PRECONDITION,
+                told);
+    }
+
+    /** Its parent pays 100 sat, and the two weigh 773. */
+    @Test
+    void aChildThatWouldCostTooMuchIsRefusedWithTheHighestFeerate() {
+        assertRefused(transactions.raiseFee(new TransactionApi.RaiseFee(COIN, OptionalInt.of(250_000),
+                OptionalInt.empty(), OptionalLong.empty())), Code.FAILED_PRECONDITION, "would do is 259 sat/vB");
     }
 }

@@ -214,6 +214,14 @@ class WalletShareTest {
         assertThat(view.claimSat(0)).isEqualTo(300_000);
     }
 
+    /** At 4 sat/vB each is worth 727 sat. */
+    @Test
+    void norMoreSmallUtxosThanAClaimHasRoomFor() {
+        answers.put("utxos", IntStream.range(0, 19_600).mapToObj(i -> free(i, 1_000, P2WPKH)).toList());
+        following(new Wallet.Balance(19_600_000, 0, 0, 300_000));
+        assertThat(view.claimSat(0)).isEqualTo(1_000 + 99 * 727);
+    }
+
     /** A wallet of bitcoind's that is older than the hub may have them. */
     @Test
     void norCoinsOfAKindThatNoClaimSpends() {

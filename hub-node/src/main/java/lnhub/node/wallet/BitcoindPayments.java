@@ -12,13 +12,14 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import lnhub.actors.chain.ChosenCoins;
-import lnhub.actors.chain.InsufficientFunds;
+import lnhub.actors.chain.SpendingLimits;
 import lnhub.actors.chain.Unspent;
 import lnhub.node.bitcoind.RpcError;
 import lnhub.node.wallet.BitcoindWalletRpc.Listed;
 import lnhub.node.wallet.BitcoindWalletRpc.Made;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeCoins;
+import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -27,6 +28,8 @@ import lnhub.protocol.units.Bytes;
 final class BitcoindPayments {
     /** What bitcoind says when the coins do not suffice, those of its choice or those that it was told. */
     private static final List<String> SHORT = List.of("nsufficient funds", "preselected coins total amount");
+    /** And when it would take more of them than a standard transaction has room for. */
+    private static final List<String> TOO_HEAVY = List.of("maximum weight", "too large");
     private static final long WEIGHT_PER_VBYTE = 4;
 
     private final BitcoindWalletRpc rpc;
@@ -50,6 +53,14 @@ final class BitcoindPayments {
         private long leastFeeSat(int inputs) {
             return CoinSelection.leastFeeSat(Math.max(1, inputs), script.length(), feeratePerKw)
                     + Math.ceilDiv(WEIGHT_PER_VBYTE * feeratePerKw, 1000L);
+        }
+
+        /** @param belowSat what the fee must stay below at the feerate that the refusal names */
+        private void requireFeeBelowAmount(long feeSat, long belowSat) {
+            if (feeSat >= amountSat) {
+                throw new IllegalArgumentException(SpendingLimits.feeTakesAll(feeratePerKw,
+                        perKw -> Math.ceilDiv(feeSat * perKw, feeratePerKw) < belowSat));
+            }
         }
 
         private CoinChoice from(Collection<OutPoint> chosen) {
@@ -109,9 +120,7 @@ final class BitcoindPayments {
         if (sumSat(bySize) - keptSat < order.amountSat + order.leastFeeSat(1)) {
             return List.of();
         }
-        Set<OutPoint> reserve = FeeCoinSelection.reserve(confirmed.stream()
-                .filter(coin -> !FeeCoins.isCrumb(coin.script(), coin.amountSat()))
-                .map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat())).toList(), keptSat);
+        Set<OutPoint> reserve = FeeCoinSelection.reserve(forClaims(confirmed), keptSat);
         List<Listed> others = bySize.stream().filter(coin -> !reserve.contains(coin.outPoint())).toList();
         return fewOf(order, sumSat(others) >= order.amountSat + order.leastFeeSat(others.size()) ? others : bySize);
     }
@@ -134,40 +143,53 @@ final class BitcoindPayments {
         return coins.stream().mapToLong(Listed::amountSat).sum();
     }
 
+    private static List<FeeInput> forClaims(List<Listed> coins) {
+        return coins.stream().filter(coin -> FeeCoins.isSpentByClaims(coin.script()))
+                .map(coin -> FeeCoinSelection.of(coin.outPoint(), coin.amountSat())).toList();
+    }
+
     /** The fee reserve is kept by not taking what was made: nothing is locked yet, so nothing has happened. */
     private Made withinReserve(Order order) throws InterruptedException {
-        long keptSat = feeReserve.getAsLong();
         List<Listed> confirmed = rpc.unlocked(false).stream().filter(coin -> coin.confirmations() > 0).toList();
         List<Listed> payers = payers(order.coins, confirmed);
-        long mostSat = sumSat(confirmed) - keptSat;
+        long keptSat = FeeCoinSelection.isConsolidation(order.coins, payers.stream().mapToLong(Listed::amountSat))
+                && rpc.isOwn(order.script) ? 0 : feeReserve.getAsLong();
         String change = changeAddress();
-        long neededSat;
         try {
             boolean any = order.coins.coins().isEmpty();
             CoinChoice coins = any && keptSat > 0 ? order.from(few(order, confirmed, payers, keptSat)) : order.coins;
             Made made = rpc.make(Map.of(order.address, order.amountSat), change, order.feeratePerKw, coins, any);
-            neededSat = order.amountSat + made.feeSat();
+            order.requireFeeBelowAmount(made.feeSat(), order.amountSat);
             if (keptSat == 0) {
                 return made;
             }
-            Set<OutPoint> spent = spent(made);
-            mostSat -= sumSat(confirmed.stream().filter(coin -> !spent.contains(coin.outPoint())
-                    && FeeCoins.isCrumb(coin.script(), coin.amountSat())).toList());
-            if (neededSat <= mostSat) {
-                Made last = split(made, change, confirmed, order);
-                neededSat = order.amountSat + last.feeSat();
-                if (neededSat <= mostSat) {
-                    return last;
-                }
-                throw new InsufficientFunds(neededSat, mostSat, keptSat);
-            }
+            requireReserveLeft(made, order, confirmed, keptSat);
+            Made last = split(made, change, confirmed, order);
+            requireReserveLeft(last, order, confirmed, keptSat);
+            return last;
         } catch (RpcError error) {
+            if (TOO_HEAVY.stream().anyMatch(error.getMessage()::contains)) {
+                throw new IllegalArgumentException(SpendingLimits.tooManyInputs(), error);
+            }
             if (SHORT.stream().noneMatch(error.getMessage()::contains)) {
                 throw error;
             }
-            neededSat = order.amountSat + order.leastFeeSat(payers.size());
         }
-        throw CoinSelection.lacking(neededSat, sumSat(payers), mostSat, keptSat);
+        SpendingLimits.requireUsableReserve(forClaims(confirmed), keptSat);
+        long mostSat = sumSat(confirmed) - keptSat;
+        long spareSat = Math.min(sumSat(payers), mostSat) - order.amountSat;
+        if (spareSat > 0) {
+            order.requireFeeBelowAmount(order.leastFeeSat(1), Math.min(spareSat, order.amountSat));
+        }
+        throw CoinSelection.lacking(order.amountSat + order.leastFeeSat(payers.size()), sumSat(payers), mostSat,
+                keptSat);
+    }
+
+    private static void requireReserveLeft(Made made, Order order, List<Listed> confirmed, long keptSat) {
+        Set<OutPoint> spent = spent(made);
+        FeeCoinSelection.requireReserveLeft(forClaims(confirmed), spent,
+                sumSat(confirmed.stream().filter(coin -> spent.contains(coin.outPoint())).toList()),
+                order.amountSat + made.feeSat(), keptSat);
     }
 
     /** That of a transaction that came to nothing is taken again: a backup looks past only so many unpaid ones. */

@@ -1,12 +1,14 @@
 package lnhub.node.wallet;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.InsufficientFunds;
-import lnhub.protocol.claims.FeeCoins;
+import lnhub.actors.chain.SpendingLimits;
 import lnhub.protocol.transactions.OutPoint;
 
 /**
@@ -20,11 +22,8 @@ record CoinSelection(List<WalletLedger.OwnOutput> coins, long feeSat, long chang
     /** Below this a P2WPKH output is dust: mempools refuse it, and it goes to the fee. */
     static final long DUST_LIMIT_SAT = 294;
     static final int P2WPKH_SCRIPT_LENGTH = 22;
-    private static final int MAX_COINS = 500;
     /** With change in a hundred parts that is below the 400,000 weight units that mempools take. */
     private static final int MAX_CHOSEN = 1_400;
-    /** Outpoint, empty script, sequence; then a 72-byte signature (low s, with its hash type) and the key. */
-    private static final long INPUT_WEIGHT = 4 * 41 + 2 + 72 + 1 + 33;
 
     /**
      * @param free   what can be spent now
@@ -36,51 +35,69 @@ record CoinSelection(List<WalletLedger.OwnOutput> coins, long feeSat, long chang
 
     /**
      * @param keptSat what must be left, the change included: or a wallet with one coin could never use it
-     * @throws InsufficientFunds when all of them, or the 500 largest, are not enough
+     * @throws InsufficientFunds when all of them are not enough
+     * @throws IllegalArgumentException beyond the {@link SpendingLimits}
      */
     static CoinSelection select(Purse purse, long amountSat, int scriptLength, int feeratePerKw, long keptSat) {
-        long mostSat = mostSat(purse, keptSat);
-        long neededSat;
+        IntPredicate wouldDo = perKw -> {
+            try {
+                return affordable(purse, amountSat, scriptLength, perKw, keptSat).feeSat < amountSat;
+            } catch (InsufficientFunds | IllegalArgumentException refused) {
+                return false;
+            }
+        };
         try {
-            CoinSelection selection = purse.all ? all(purse.payers, amountSat, scriptLength, feeratePerKw)
-                    : sparingReserve(purse, amountSat, scriptLength, feeratePerKw, keptSat);
-            neededSat = amountSat + selection.feeSat;
-            if (mostSat >= neededSat) {
+            CoinSelection selection = affordable(purse, amountSat, scriptLength, feeratePerKw, keptSat);
+            if (selection.feeSat < amountSat) {
                 return selection;
             }
         } catch (InsufficientFunds insufficient) {
-            neededSat = insufficient.neededSat();
+            if (leastFeeSat(1, scriptLength, feeratePerKw) < amountSat || !wouldDo.test(FeeRates.FLOOR_PER_KW)) {
+                throw insufficient;
+            }
         }
-        throw lacking(neededSat, sumSat(purse.payers), mostSat, keptSat);
+        throw new IllegalArgumentException(SpendingLimits.feeTakesAll(feeratePerKw, wouldDo));
+    }
+
+    private static CoinSelection affordable(
+            Purse purse, long amountSat, int scriptLength, int feeratePerKw, long keptSat) {
+        CoinSelection selection;
+        try {
+            selection = purse.all ? all(purse.payers, amountSat, scriptLength, feeratePerKw)
+                    : sparingReserve(purse, amountSat, scriptLength, feeratePerKw, keptSat);
+        } catch (InsufficientFunds insufficient) {
+            SpendingLimits.requireUsableReserve(FeeCoinSelection.of(purse.free), keptSat);
+            throw lacking(insufficient.neededSat(), sumSat(purse.payers), sumSat(purse.free) - keptSat, keptSat);
+        }
+        return selection.keeping(purse, amountSat, keptSat);
     }
 
     private static CoinSelection sparingReserve(
             Purse purse, long amountSat, int scriptLength, int feeratePerKw, long keptSat) {
-        Set<OutPoint> reserve = FeeCoinSelection.reserve(FeeCoinSelection.of(purse.free.stream()
-                .filter(coin -> !FeeCoins.isCrumb(coin.output().scriptPubkey(), coin.amountSat())).toList()), keptSat);
+        Set<OutPoint> reserve = FeeCoinSelection.reserve(FeeCoinSelection.of(purse.free), keptSat);
         try {
             return select(purse.payers.stream().filter(coin -> !reserve.contains(coin.outPoint())).toList(), amountSat,
                     scriptLength, feeratePerKw);
         } catch (InsufficientFunds withoutReserve) {
             return select(purse.payers, amountSat, scriptLength, feeratePerKw);
+        } catch (IllegalArgumentException tooManyInputs) {
+            try {
+                return select(purse.payers, amountSat, scriptLength, feeratePerKw).keeping(purse, amountSat, keptSat);
+            } catch (InsufficientFunds reserveInTheWay) {
+                throw tooManyInputs;
+            }
         }
     }
 
-    private static long mostSat(Purse purse, long keptSat) {
-        return sumSat(purse.free.stream().filter(coin -> keptSat == 0
-                || !FeeCoins.isCrumb(coin.output().scriptPubkey(), coin.amountSat())).toList()) - keptSat;
-    }
-
     /**
-     * For the final transaction, whose fee has grown by splitting the change.
+     * Also for the final transaction, whose fee has grown by splitting the change.
      *
      * @throws InsufficientFunds when less than {@code keptSat} would be left
      */
     CoinSelection keeping(Purse purse, long amountSat, long keptSat) {
-        long mostSat = mostSat(purse, keptSat);
-        if (amountSat + feeSat > mostSat) {
-            throw new InsufficientFunds(amountSat + feeSat, mostSat, keptSat);
-        }
+        FeeCoinSelection.requireReserveLeft(FeeCoinSelection.of(purse.free),
+                coins.stream().map(WalletLedger.OwnOutput::outPoint).collect(Collectors.toSet()), sumSat(coins),
+                amountSat + feeSat, keptSat);
         return this;
     }
 
@@ -100,7 +117,7 @@ record CoinSelection(List<WalletLedger.OwnOutput> coins, long feeSat, long chang
             throw new IllegalArgumentException("at most " + MAX_CHOSEN + " coins pay at once, got " + coins.size());
         }
         long totalSat = sumSat(coins);
-        long neededSat = amountSat + feeSat(coins.size(), feeratePerKw, scriptLength);
+        long neededSat = amountSat + feeSat(coins, feeratePerKw, scriptLength);
         if (totalSat < neededSat) {
             throw new InsufficientFunds(neededSat, totalSat);
         }
@@ -112,27 +129,31 @@ record CoinSelection(List<WalletLedger.OwnOutput> coins, long feeSat, long chang
         Comparator<WalletLedger.OwnOutput> bySize = Comparator
                 .comparingLong(WalletLedger.OwnOutput::amountSat)
                 .thenComparing(coin -> coin.outPoint().txid()).thenComparing(coin -> coin.outPoint().index());
-        long aloneSat = amountSat + feeSat(1, feeratePerKw, scriptLength);
-        Optional<WalletLedger.OwnOutput> alone =
-                available.stream().filter(coin -> coin.amountSat() >= aloneSat).min(bySize);
-        List<WalletLedger.OwnOutput> chosen = new ArrayList<>();
+        Optional<WalletLedger.OwnOutput> alone = available.stream()
+                .filter(coin -> coin.amountSat() >= amountSat + feeSat(List.of(coin), feeratePerKw, scriptLength))
+                .min(bySize);
         if (alone.isPresent()) {
-            chosen.add(alone.get());
-            return withChange(chosen, alone.get().amountSat(), amountSat, scriptLength, feeratePerKw);
+            return withChange(List.of(alone.get()), alone.get().amountSat(), amountSat, scriptLength, feeratePerKw);
         }
-        long totalSat = 0;
         List<WalletLedger.OwnOutput> useful = available.stream()
-                .filter(coin -> coin.amountSat() > INPUT_WEIGHT * feeratePerKw / 1000).toList();
-        for (WalletLedger.OwnOutput coin : useful.stream().sorted(bySize.reversed()).limit(MAX_COINS).toList()) {
-            chosen.add(coin);
-            totalSat += coin.amountSat();
-            if (totalSat >= amountSat + feeSat(chosen.size(), feeratePerKw, scriptLength)) {
-                return withChange(chosen, totalSat, amountSat, scriptLength, feeratePerKw);
+                .filter(coin -> coin.amountSat() > weight(coin) * feeratePerKw / 1000).sorted(bySize.reversed())
+                .toList();
+        long totalSat = 0;
+        long weight = 0;
+        for (int count = 1; count <= useful.size(); count++) {
+            totalSat += useful.get(count - 1).amountSat();
+            weight += weight(useful.get(count - 1));
+            if (totalSat >= amountSat + feeSat(count, weight, feeratePerKw, scriptLength)) {
+                if (count > SpendingLimits.MAX_INPUTS) {
+                    throw new IllegalArgumentException(SpendingLimits.tooManyInputs());
+                }
+                return withChange(useful.subList(0, count), totalSat, amountSat, scriptLength, feeratePerKw);
             }
         }
         // Who sends all takes off what is missing. Coins that cost more than they bring count as nothing, not as less.
-        throw new InsufficientFunds(amountSat + feeSat(Math.max(chosen.size(), 1), feeratePerKw, scriptLength)
-                + sumSat(available) - sumSat(useful), sumSat(available));
+        throw new InsufficientFunds(amountSat + sumSat(available) - totalSat + (useful.isEmpty()
+                ? leastFeeSat(1, scriptLength, feeratePerKw) : feeSat(useful, feeratePerKw, scriptLength)),
+                sumSat(available));
     }
 
     /** With these outputs to the wallet itself, taken from the change. */
@@ -142,26 +163,34 @@ record CoinSelection(List<WalletLedger.OwnOutput> coins, long feeSat, long chang
                 changeSat - moreFeeSat - partsSat.stream().mapToLong(Long::longValue).sum());
     }
 
-    /** Without change. */
+    /** Of so many P2WPKH inputs, without change. */
     static long leastFeeSat(int coins, int scriptLength, int feeratePerKw) {
-        return feeSat(coins, feeratePerKw, scriptLength);
+        return feeSat(coins, coins * SpendingLimits.P2WPKH_WEIGHT, feeratePerKw, scriptLength);
     }
 
     private static CoinSelection withChange(
             List<WalletLedger.OwnOutput> coins, long totalSat, long amountSat, int scriptLength, int feeratePerKw) {
-        long feeSat = feeSat(coins.size(), feeratePerKw, scriptLength, P2WPKH_SCRIPT_LENGTH);
+        long feeSat = feeSat(coins, feeratePerKw, scriptLength, P2WPKH_SCRIPT_LENGTH);
         long changeSat = totalSat - amountSat - feeSat;
         return changeSat >= DUST_LIMIT_SAT ? new CoinSelection(coins, feeSat, changeSat)
                 : new CoinSelection(coins, totalSat - amountSat, 0);
     }
 
-    private static long feeSat(int inputs, int feeratePerKw, int... scriptLengths) {
+    private static long weight(WalletLedger.OwnOutput coin) {
+        return SpendingLimits.inputWeight(coin.output().scriptPubkey());
+    }
+
+    private static long feeSat(List<WalletLedger.OwnOutput> coins, int feeratePerKw, int... scriptLengths) {
+        return feeSat(coins.size(), coins.stream().mapToLong(CoinSelection::weight).sum(), feeratePerKw, scriptLengths);
+    }
+
+    private static long feeSat(int inputs, long inputsWeight, int feeratePerKw, int... scriptLengths) {
         long outputsSize = 0;
         for (int length : scriptLengths) {
             outputsSize += 8 + varIntSize(length) + length;
         }
         long size = 4 + varIntSize(inputs) + varIntSize(scriptLengths.length) + outputsSize + 4;
-        return Math.ceilDiv((size * 4 + 2 + inputs * INPUT_WEIGHT) * feeratePerKw, 1000L);
+        return Math.ceilDiv((size * 4 + 2 + inputsWeight) * feeratePerKw, 1000L);
     }
 
     private static int varIntSize(int value) {

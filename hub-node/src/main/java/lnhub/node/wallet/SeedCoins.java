@@ -289,8 +289,9 @@ final class SeedCoins {
     synchronized PaymentTransaction reserve(Bytes script, long amountSat, int feeratePerKw, CoinChoice choice) {
         reservedCoins.requireRoom();
         List<OwnOutput> free = free(reservedCoins.all());
-        long reserveSat = feeReserve.getAsLong();
         CoinSelection.Purse purse = new CoinSelection.Purse(free, payers(free, choice), !choice.coins().isEmpty());
+        long reserveSat = keys.path(script).isPresent() && FeeCoinSelection.isConsolidation(choice,
+                purse.payers().stream().mapToLong(OwnOutput::amountSat)) ? 0 : feeReserve.getAsLong();
         CoinSelection selection = CoinSelection.select(purse, amountSat, script.length(), feeratePerKw, reserveSat);
         // Blocks take what waits in any order, and a rescan must not have to look past all the others' change.
         boolean crowded = reservedCoins.scripts().count() > WalletKeys.GAP / 2;

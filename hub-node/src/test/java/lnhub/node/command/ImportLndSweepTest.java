@@ -217,9 +217,10 @@ class ImportLndSweepTest {
         rpc.call("generatetoaddress", 1, address(P2WPKH, 1));
         mine(98);
 
-        assertThat(run("--addresses 2 --sat_per_vbyte 10")).isZero();
-        assertThat(out.toString()).contains(":0 with 680 sat is left: at this feerate", ":1 with 1,000 sat is left",
-                "is left: a coinbase output needs 100", "nothing to sweep");
+        assertThat(run("--addresses 2 --sat_per_vbyte 10")).isOne();
+        assertThat(err.toString()).contains("nothing was swept", "the highest feerate that would do is 4 sat/vB");
+        assertThat(run("--addresses 2 --sat_per_vbyte 4 --dry-run")).isZero();
+        assertThat(out.toString()).contains("is left: a coinbase output needs 100");
 
         mine(1);
         JsonNode result = sweep("--addresses 2 --sat_per_vbyte 10");

@@ -1,12 +1,14 @@
 package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.stream.Stream;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.node.wallet.WalletKeys.Branch;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
@@ -20,6 +22,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CoinSelectionTest {
 
@@ -51,6 +55,33 @@ class CoinSelectionTest {
         assertThat(CoinSelection.select(purse, allSat, 34, 5_000, 0).changeSat()).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            900000  | 0     | 0    | 0       | 15000   | 160 | would do is 98 sat/vB
+            15000   | 0     | 0    | 0       | 10000   | 160 | would do is 41 sat/vB
+            0       | 19600 | 1000 | 0       | 500000  | 2   | more than 500 UTXOs, the limit on inputs
+            0       | 19600 | 1000 | 2160000 | 100000  | 2   | only 0 count for the fee reserve
+            2160000 | 19600 | 1000 | 2160000 | 1000000 | 2   | more than 500 UTXOs, the limit on inputs
+            3000000 | 500   | 5000 | 2160000 | 2900000 | 2   | 840000 sat can be spent now
+            """)
+    void aRefusalNamesItsCause(long largeSat, int small, long eachSat, long keptSat, long amountSat, int satPerVbyte,
+            String told) {
+        List<OwnOutput> available = coins(Stream.concat(Collections.nCopies(small, eachSat).stream(),
+                Stream.of(largeSat).filter(sat -> sat > 0)).toList());
+        assertThatThrownBy(() -> CoinSelection.select(new CoinSelection.Purse(available, available, false), amountSat,
+                34, satPerVbyte * 250, keptSat)).hasMessageContaining(told);
+    }
+
+    /** 111 vB at 3 sat/vB. */
+    @Example
+    void aTaprootInputHasItsOwnWeight() {
+        List<OwnOutput> taproot = List.of(new OwnOutput(new OutPoint(Bytes32.ZEROES, 0),
+                new TransactionOutput(23_450, Bytes.fromHex("5120" + "ab".repeat(32))),
+                new WalletKeys.Path(Branch.EXTERNAL, 0), 1, false));
+        assertThat(CoinSelection.select(new CoinSelection.Purse(taproot, taproot, false), 23_450 - 333, 34, 750, 0)
+                .feeSat()).isEqualTo(333);
+    }
+
     /** Nothing is lost, no coin is used twice, the change is not dust, and the fee is what the weight asks for. */
     @Property
     void conserves(
@@ -70,6 +101,9 @@ class CoinSelectionTest {
             long droppedSat = selection.changeSat() == 0 ? 294 : 0;
             assertThat(selection.feeSat())
                     .isLessThanOrEqualTo((mostWeight * feeratePerKw + 999) / 1_000 + droppedSat);
+            assertThat(selection.feeSat()).isLessThan(amountSat);
+        } catch (IllegalArgumentException feeTakesAll) {
+            assertThat(amountSat).isLessThan((42L + 74 * 4 + amounts.size() * 272L) * feeratePerKw / 1_000 + 295);
         } catch (InsufficientFunds insufficient) {
             assertThat(insufficient.availableSat()).isEqualTo(sum(available));
             assertThat(sum(available)).isLessThan(

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Published;
+import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.chain.Wallet.Lease;
 import lnhub.node.bitcoind.TestMoney;
@@ -22,6 +23,7 @@ import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.transactions.UnsignedTransaction;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import org.junit.jupiter.api.Test;
 
@@ -173,5 +175,26 @@ abstract class WalletLeasesContract extends WalletContract {
         assertThatThrownBy(() -> get(wallet.fund(FUNDING, 900_000, 253, large))).cause()
                 .isInstanceOf(InsufficientFunds.class).hasMessageContaining("600000 sat are kept as the fee reserve");
         assertThat(inputs(get(wallet.fund(FUNDING, 600_000, 253, large)))).containsExactlyElementsOf(large.coins());
+    }
+
+    @Test
+    void smallUtxosAreNoReserveUntilTheyAreMerged() throws Exception {
+        deposit(8_000, 8_000, 8_000, 8_000);
+        wallet.feeReserve(() -> 25_000);
+        CoinChoice all = new CoinChoice(get(wallet.utxos()).stream().map(coin -> coin.output().outPoint()).toList(), 1);
+        assertThatThrownBy(() -> get(wallet.send(Wallet.UNNAMED, FUNDING, 31_000, 253, all)))
+                .hasCauseInstanceOf(IllegalArgumentException.class).hasMessageContaining("hub wallet consolidate");
+
+        Bytes own = wallet.scriptOf(get(wallet.newAddress()));
+        assertThat(inputs(get(wallet.send(Wallet.UNNAMED, own, 31_000, 253, all)))).hasSize(4);
+    }
+
+    /** With its change the transaction has 153 vB. */
+    @Test
+    void aFeeAboveTheAmountIsRefusedWithTheHighestFeerate() throws Exception {
+        deposit(1_000_000);
+        assertThatThrownBy(() -> get(wallet.fund(FUNDING, 15_000, 160 * 250)))
+                .hasCauseInstanceOf(IllegalArgumentException.class).hasMessageContaining("would do is 98 sat/vB");
+        assertThat(get(wallet.fund(FUNDING, 15_000, 98 * 250)).feeSat()).isLessThan(15_000);
     }
 }

@@ -59,7 +59,7 @@ final class WalletVerbs {
         PendingSweeps.class, ListSweeps.class, Accounts.class, TransactionVerbs.PublishTx.class,
         TransactionVerbs.LabelTx.class, TransactionVerbs.BumpFee.class, TransactionVerbs.BumpForceCloseFee.class,
         LeaseVerbs.LeaseOutput.class, LeaseVerbs.ReleaseOutput.class, LeaseVerbs.ListLeases.class,
-        PsbtVerbs.Psbt.class, Addresses.class, GetTx.class})
+        PsbtVerbs.Psbt.class, Addresses.class, GetTx.class, Consolidate.class})
     static final class Wallet {
         @Option(names = {"-h", "--help"}, usageHelp = true, description = "show this help")
         private boolean help;

@@ -117,6 +117,10 @@ public final class Checkup {
         if (lacking > 0) {
             findings.add(new Finding(true, "The wallet has too little for the fees of closing channels by force.",
                     "Send " + sat(lacking) + " to an address of \"hub newaddress\"."));
+        } else if (lacking + wallet.uncountedSat() > 0) {
+            findings.add(new Finding(true, "The wallet's UTXOs are too small to pay the fees of force closes.",
+                    "Merge them with \"hub wallet consolidate\", or send " + sat(lacking + wallet.uncountedSat())
+                            + " to an address of \"hub newaddress\"."));
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.transactions.ShutdownScript;
+import lnhub.protocol.transactions.Taproot;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
@@ -15,6 +16,8 @@ import lnhub.protocol.units.Bytes;
  */
 public final class ChildTransaction {
     private static final int MOST_SHARE = 20;
+    /** With a witness of one 64-byte signature. */
+    private static final int TAPROOT_WEIGHT = Claim.INPUT_WEIGHT + 1 + 1 + 64;
 
     private ChildTransaction() {
     }
@@ -39,10 +42,14 @@ public final class ChildTransaction {
         if (index < 0) {
             return Optional.empty();
         }
-        long mostSat = Math.min(budgetSat,
-                parent.outputs().get(index).amountSat() - ShutdownScript.dustThresholdSat(script));
-        long paidPerKw = (mostSat + unconfirmed.feeSat()) * 1000 / (unconfirmed.weight() + weight(1, script));
-        return of(parent, index, unconfirmed, Math.min(feeratePerKw, paidPerKw), mostSat);
+        return of(parent, index, unconfirmed,
+                Math.min(feeratePerKw, highestPerKw(parent.outputs().get(index), unconfirmed, budgetSat)), budgetSat);
+    }
+
+    /** The feerate of both that a child of this output reaches within its budget. */
+    public static long highestPerKw(TransactionOutput output, ClaimRequest.Unconfirmed unconfirmed, long budgetSat) {
+        long mostSat = Math.min(budgetSat, output.amountSat() - ShutdownScript.dustThresholdSat(output.scriptPubkey()));
+        return (mostSat + unconfirmed.feeSat()) * 1000 / (unconfirmed.weight() + weight(1, output.scriptPubkey()));
     }
 
     /** Of the largest output to the script, or -1: a peer can have a crumb of its own paid there too. */
@@ -54,7 +61,7 @@ public final class ChildTransaction {
 
     private static long weight(int inputs, Bytes script) {
         return UnsignedTransaction.overheadWeight(inputs, 1)
-                + inputs * (Claim.INPUT_WEIGHT + FeeInput.P2WPKH_WITNESS_SIZE)
+                + inputs * (Taproot.isScript(script) ? TAPROOT_WEIGHT : FeeInput.P2WPKH_WEIGHT)
                 + UnsignedTransaction.outputWeight(script);
     }
 

@@ -29,8 +29,6 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
         Optional<MempoolTx> displaced) {
     /** Version, counts, lock time and the witness marker. */
     static final int FRAME_WEIGHT = 4 * (4 + 3 + 1 + 4) + 2;
-    /** More would make a transaction that is hard to relay. */
-    private static final int MAX_UTXOS = 100;
     /** The frame, two change outputs, and the request that reaches the limit. */
     private static final int SPARE_WEIGHT = 1_200;
     /** A sweep without a deadline pays more than F only while that is at most one part in so many of its value. */
@@ -98,7 +96,7 @@ record Batch(ChannelSweeps channel, List<SweepRequest> requests, Optional<Mempoo
     }
 
     private static int maxUtxos(long weight) {
-        return (int) Math.min(MAX_UTXOS, weight / FeeInput.P2WPKH_WEIGHT);
+        return (int) Math.min(UtxoWorth.MAX_INPUTS, weight / FeeInput.P2WPKH_WEIGHT);
     }
 
     static boolean isWorthPromisedRate(SweepRequest request, ChannelSweeps channel) {

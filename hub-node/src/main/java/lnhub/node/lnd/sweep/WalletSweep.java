@@ -8,7 +8,10 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import lnhub.actors.chain.ChainException;
+import lnhub.actors.chain.FeeRates;
+import lnhub.actors.chain.SpendingLimits;
 import lnhub.node.bitcoind.BitcoindRpc;
 import lnhub.node.bitcoind.RpcError;
 import lnhub.protocol.crypto.LndRootKey;
@@ -56,10 +59,13 @@ public final class WalletSweep {
         try {
             List<LndUtxo> spendable = new ArrayList<>();
             for (LndUtxo utxo : UtxoScan.find(bitcoind, root, hub.network().isMainnet(), addresses)) {
-                obstacle(utxo, feeratePerKw).ifPresentOrElse(reason -> left.add(left(utxo, reason)),
-                        () -> spendable.add(utxo));
+                obstacle(utxo).ifPresentOrElse(reason -> left.add(left(utxo, reason)), () -> spendable.add(utxo));
             }
             spendable.sort(Comparator.comparingLong(LndUtxo::amountSat).reversed());
+            requireFeeBelowAmount(spendable, feeratePerKw);
+            spendable.stream().filter(utxo -> !SweepTransaction.isWorthSpending(utxo, feeratePerKw))
+                    .forEach(utxo -> left.add(left(utxo, Reason.UNECONOMICAL)));
+            spendable.removeIf(utxo -> !SweepTransaction.isWorthSpending(utxo, feeratePerKw));
             List<Long> walletSat = new ArrayList<>(hub.utxosSat());
             long reserveSat = hub.reserveSat();
             for (List<LndUtxo> inputs : SweepTransaction.batches(spendable)) {
@@ -79,8 +85,19 @@ public final class WalletSweep {
         }
     }
 
+    /** What no feerate is low enough for is only listed as left, so that the command can be repeated. */
+    private static void requireFeeBelowAmount(List<LndUtxo> utxos, int feeratePerKw) throws IOException {
+        IntPredicate wouldDo = perKw -> SweepTransaction.batches(utxos.stream()
+                        .filter(utxo -> SweepTransaction.isWorthSpending(utxo, perKw)).toList()).stream()
+                .flatMap(inputs -> SweepTransaction.plan(inputs, perKw, List.of(), 0).stream())
+                .mapToLong(planned -> planned.amountSat() - planned.feeSat()).sum() > 0;
+        if (!wouldDo.test(feeratePerKw) && wouldDo.test(FeeRates.FLOOR_PER_KW)) {
+            throw new IOException("nothing was swept: " + SpendingLimits.feeTakesAll(feeratePerKw, wouldDo));
+        }
+    }
+
     /** The scan knows nothing of the mempool, nor of blocks that came while it ran. */
-    private Optional<Reason> obstacle(LndUtxo utxo, int feeratePerKw) throws InterruptedException {
+    private Optional<Reason> obstacle(LndUtxo utxo) throws InterruptedException {
         JsonNode now = bitcoind.call("gettxout", utxo.txid(), utxo.index(), true);
         if (now.isNull()) {
             return Optional.of(Reason.ALREADY_SPENT);
@@ -88,8 +105,7 @@ public final class WalletSweep {
         if (now.path("coinbase").asBoolean() && now.path("confirmations").asInt() < COINBASE_MATURITY) {
             return Optional.of(Reason.IMMATURE);
         }
-        return SweepTransaction.isWorthSpending(utxo, feeratePerKw) ? Optional.empty()
-                : Optional.of(Reason.UNECONOMICAL);
+        return Optional.empty();
     }
 
     private static Left left(LndUtxo utxo, Reason reason) {
