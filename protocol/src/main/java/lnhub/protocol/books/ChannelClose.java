@@ -2,6 +2,8 @@ package lnhub.protocol.books;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.commitment.Commitments;
@@ -12,6 +14,7 @@ import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
 
 /** What a confirmed close, and our claims of its outputs, take out of a channel. */
@@ -26,9 +29,18 @@ record ChannelClose(OnChain state, OnChainProceeds proceeds) {
     Remainder remainder() {
         EntryKind kind = state.isWithoutCommitments() ? EntryKind.IMPORT
                 : spend().kind() instanceof FundingSpend.Revoked ? EntryKind.PENALTY : EntryKind.LOST;
-        return new Remainder(kind, spend().height(),
+        return new Remainder(kind, decidedAt(),
                 commitments().localMsat() + movements().stream().mapToLong(Movement::changeMsat).sum(),
                 1000 * proceeds.limboSat(), OpenHtlc.of(commitments(), proceeds.earned()));
+    }
+
+    /** Sweeps of what was ours anyway change nothing. */
+    private int decidedAt() {
+        Set<OutPoint> routine = proceeds.claims().keySet().stream()
+                .filter(claim -> claim.kind() != Claim.Kind.PENALTY_DELAYED && claim.kind() != Claim.Kind.PENALTY_HTLC)
+                .map(Claim::outPoint).collect(Collectors.toSet());
+        return state.facts().taken().entrySet().stream().filter(taken -> !routine.contains(taken.getKey()))
+                .mapToInt(taken -> taken.getValue().height()).reduce(spend().height(), Math::max);
     }
 
     private ChainFacts.Spend spend() {

@@ -10,7 +10,7 @@ import lnhub.protocol.units.ChannelRef;
  * from the books, so it cannot hide a wrong entry.
  *
  * @param kind as which it leaves the account
- * @param height of the close
+ * @param height of the last transaction that has decided it: the close, a penalty, or a claim by the peer
  * @param msat if none of {@code htlcs} is paid
  * @param limboMsat in outputs that we have still to sweep
  * @param htlcs in flight at the close

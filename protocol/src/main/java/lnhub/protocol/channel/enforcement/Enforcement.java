@@ -38,6 +38,9 @@ import lnhub.protocol.units.Bytes32;
  * of its own.
  */
 public final class Enforcement {
+    /** A signature, the preimage and the script. */
+    private static final int PREIMAGE_WITNESS_ITEMS = 3;
+
     private OnChain state;
     private final DecisionDraft draft;
     private final Context context;
@@ -71,12 +74,23 @@ public final class Enforcement {
     }
 
     /** Of all witnesses here only those with a preimage have an item of 32 bytes (BOLT 3, "HTLC Outputs"). */
-    private static ChainFacts.Taken taken(OutPoint output, Command.OutputSpent spent, ChainTransaction transaction) {
+    private ChainFacts.Taken taken(OutPoint output, Command.OutputSpent spent, ChainTransaction transaction) {
         int input = transaction.inputSpending(output).orElseThrow();
-        boolean preimage = transaction.inputs().get(input).witness().stream()
-                .anyMatch(item -> item.length() == Bytes32.SIZE);
-        return new ChainFacts.Taken(transaction.txid(), spent.height(), spent.blockHash(), preimage,
-                created(transaction, input));
+        List<Bytes> witness = transaction.inputs().get(input).witness();
+        Optional<ChainFacts.Created> created = created(transaction, input);
+        boolean preimage = witness.stream().anyMatch(item -> item.length() == Bytes32.SIZE)
+                && !isPeersTimeout(witness, created);
+        return new ChainFacts.Taken(transaction.txid(), spent.height(), spent.blockHash(), preimage, created);
+    }
+
+    /**
+     * The preimage path of an HTLC that the peer has offered needs only our signature, and the peer has one: for its
+     * HTLC-timeout transaction. With that witness only the output tells that transaction from a claim of ours.
+     */
+    private boolean isPeersTimeout(List<Bytes> witness, Optional<ChainFacts.Created> created) {
+        return state.spend().filter(kind -> !(kind instanceof FundingSpend.Ours)).isPresent()
+                && witness.size() == PREIMAGE_WITNESS_ITEMS
+                && created.filter(to -> !to.scriptPubkey().equals(state.funded().params().closeScript())).isPresent();
     }
 
     /** Only what an HTLC transaction could pay to is remembered: the rest of it is its maker's and may be long. */
@@ -235,7 +249,13 @@ public final class Enforcement {
         }
         Set<OutPoint> worthless = sweeps(Optional.of(claims)).worthless();
         resolve(OnChainEnd.dead(state, claims, worthless, depth, told.getAsInt()));
-        return OnChainEnd.isReached(state, claims, worthless, told.getAsInt(), context);
+        return OnChainEnd.isReached(state, claims, worthless, told.getAsInt(), context) && !recordsPreimage();
+    }
+
+    /** The books read the state before the end, which must have the preimage of a forward that was lost as dust. */
+    private boolean recordsPreimage() {
+        return draft.decision().events().stream().anyMatch(event ->
+                event instanceof Event.SettlementRecorded recorded && recorded.settlement().isFulfilled());
     }
 
     private void awaitSpend() {

@@ -48,6 +48,7 @@ final class OnChainEnd {
         return ChainFacts.isBuried(spend.height(), height, depth) && !state.awaitsCloseOfSplice()
                 && (spend.revoked().isPresent() || !(spend.kind() instanceof FundingSpend.Revoked))
                 && OfferedOutcomes.open(state).isEmpty() && !mayBeUnheard(state, claims, context)
+                && !awaitsForward(state, height, context)
                 && claims.all().stream().map(Claim::outPoint).allMatch(output -> worthless.contains(output)
                         || isBuried(state.facts().taken().get(output), depth, height))
                 // The peer can spend these only by a second stage, which we punish. It could outwait any time limit.
@@ -59,10 +60,20 @@ final class OnChainEnd {
                         || worthless.contains(htlc.outPoint()) || isOver(htlc, state, height, context));
     }
 
+    /** Also one without an output: if the next peer is paid for it, only this channel can tell the books the loss. */
+    private static boolean awaitsForward(OnChain state, int height, Context context) {
+        return state.funded().commitments().received().htlcs().stream().anyMatch(htlc -> htlc.isUndecided()
+                && htlc.assignment().orElse(null) instanceof Assignment.ToChannel
+                && isPatient(htlc.cltvExpiry(), height, context));
+    }
+
+    private static boolean isPatient(long cltvExpiry, int height, Context context) {
+        return height < cltvExpiry + LONGEST_WAIT || context.blocksWaited(0) < SHORTEST_WAIT;
+    }
+
     /** An HTLC of the peer's that we cannot claim, or have claimed. */
     private static boolean isOver(ChainClaims.HtlcOutput output, OnChain state, int height, Context context) {
-        boolean patient = height < output.htlc().cltvExpiry() + LONGEST_WAIT || context.blocksWaited(0) < SHORTEST_WAIT;
-        if (awaitsOutcome(output, state, context) && patient) {
+        if (awaitsOutcome(output, state, context) && isPatient(output.htlc().cltvExpiry(), height, context)) {
             return false;
         }
         int depth = context.policy().buriedDepth();
