@@ -73,6 +73,7 @@ class BooksIT {
         long paymentFeeMsat = pay(hub, alice.invoice("--amt 20000"), bob, "");
         pay(bob, hub.invoice("--amt 30000 --memo =1+1"), hub, "");
         long rebalancingMsat = pay(hub, hub.invoice("--amt 50000"), alice, "--allow_self_payment ");
+        String firstId = channel(hub, bob).path("scid").asText();
         hub.ask("deletepayments --all --include_non_failed");
         hub.ask("splice out --json --amt 40000 --addr " + FOREIGN_ADDRESS + " --chan_point " + toBob);
         hub.ask("sendcoins " + FOREIGN_ADDRESS + " 70000");
@@ -102,7 +103,12 @@ class BooksIT {
 
         network.mine(6);
         Await.until("the lock", () -> hub.ask("pendingchannels").path("pending_splices").isEmpty());
+        Await.until("the forward to be listed under the channel's new id", () -> {
+            String id = hub.ask("fwdinghistory").at("/forwarding_events/0/chan_id_out").asText();
+            return !id.equals(firstId) && id.equals(channel(hub, bob).path("scid").asText());
+        });
         hub.ask("closechannel --chan_point " + toBob);
+        bob.ask("closechannel --chan_point " + channel(bob, alice).path("channel_point").asText());
         alice.ask("closechannel --force --chan_point " + channel(alice, hub).path("channel_point").asText());
         while (hub.ask("closedchannels").path("channels").size() < 2) {
             network.mine(1);
@@ -111,7 +117,16 @@ class BooksIT {
         Map<String, Long> kinds = Books.kinds(hub.node());
         assertThat(kinds).containsKeys("closing", "closing_fee", "sweep", "sweep_fee");
         assertThat(kinds.getOrDefault("lost", 0L)).as("rounding to satoshi").isLessThan(2_000);
+        List<Long> closedAtMs = hub.ask("closedchannels").path("channels").valueStream()
+                .map(closed -> bitcoind.call("getblockhash", closed.path("close_height").asInt()).asText())
+                .map(hash -> 1000 * bitcoind.call("getblockheader", hash).path("time").asLong()).toList();
+        assertThat(hub.ask("books export --json").path("entries").valueStream()
+                .filter(entry -> entry.path("kind").asText().equals("lost")).map(entry -> entry.path("at_ms").asLong()))
+                .isNotEmpty().isSubsetOf(closedAtMs);
 
+        network.mine(80);
+        Await.until("the graph to forget bob",
+                () -> !hub.ask("describegraph").findValuesAsText("alias").contains("bob"));
         JsonNode ofBob = hub.ask("books --json").path("lines").valueStream()
                 .filter(line -> line.at("/account/peer_alias").asText().equals("bob")).findAny().orElseThrow();
         long chainFeeMsat = kinds.get("opening_fee") + kinds.get("splice_fee") + kinds.get("closing_fee");

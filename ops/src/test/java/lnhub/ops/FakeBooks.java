@@ -72,20 +72,20 @@ record FakeBooks(FakeNode node) implements BooksApi {
 
     /** Two pages of one entry each. */
     @Override
-    public CompletionStage<Page<Entry>> entries(long fromMs, long toMs) {
+    public CompletionStage<Page<Entry>> entries(long fromMs, long toMs, boolean summed) {
         long atMs = FakeNode.TIME.toEpochMilli();
         Entry entry = Entry.of(Math.max(fromMs, atMs), EntryKind.INVOICE, Account.OUTSIDE, account(0), 7_000,
                 account(0), FakeNode.HASH.toHex()).withMemo("tea, \"green\"");
         return report(Optional.empty(), Optional.empty()).thenCompose(all -> node.answer(fromMs + " to " + toMs,
                 new Page<>(List.of(entry), all.names(),
-                        fromMs > atMs ? OptionalLong.empty() : OptionalLong.of(atMs + 1))));
+                        fromMs > atMs ? OptionalLong.empty() : OptionalLong.of(atMs + 1), true)));
     }
 
     @Override
     public CompletionStage<Page<Day>> dailySums(long fromMs, long toMs) {
         Day day = new Day(LocalDate.ofInstant(FakeNode.TIME, ZoneOffset.UTC), account(0), totals(1, 300));
         return report(Optional.empty(), Optional.empty())
-                .thenApply(all -> new Page<>(List.of(day), all.names(), OptionalLong.empty()));
+                .thenApply(all -> new Page<>(List.of(day), all.names(), OptionalLong.empty(), false));
     }
 
     @Override

@@ -25,8 +25,14 @@ public interface BooksApi {
     /** The days of a short period on which these accounts have changed; {@link Account#NODE} is one too. */
     CompletionStage<List<Day>> days(Set<Account> accounts, LocalDate from, LocalDate to);
 
-    /** Some thousand entries in the order of their time. @param toMs exclusive */
-    CompletionStage<Page<Entry>> entries(long fromMs, long toMs);
+    /**
+     * Some thousand entries in the order of their time. Fails if forwards of a day that was begun have been deleted.
+     *
+     * @param fromMs a midnight, or where the page before has ended
+     * @param toMs exclusive
+     * @param summed as the page before has said
+     */
+    CompletionStage<Page<Entry>> entries(long fromMs, long toMs, boolean summed);
 
     /** The same with one line for each day and account. */
     CompletionStage<Page<Day>> dailySums(long fromMs, long toMs);
@@ -77,8 +83,11 @@ public interface BooksApi {
     record Day(LocalDate date, Account account, Totals totals) {
     }
 
-    /** @param nextMs where the next page begins; empty after the last */
-    record Page<T>(List<T> lines, Map<Account, Name> names, OptionalLong nextMs) {
+    /**
+     * @param nextMs where the next page begins; empty after the last
+     * @param summed whether that is inside a day whose forwards were given as sums
+     */
+    record Page<T>(List<T> lines, Map<Account, Name> names, OptionalLong nextMs, boolean summed) {
     }
 
     /** @param busy whether it changed all the time, so that the difference may be of HTLCs in flight */

@@ -18,15 +18,17 @@ import lnhub.actors.Questions;
 import lnhub.actors.api.BooksApi;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
+import lnhub.persistence.tables.BookChannels;
 import lnhub.persistence.tables.BookSums;
 import lnhub.persistence.tables.BookTables;
 import lnhub.persistence.tables.ForwardingHistory;
 import lnhub.protocol.books.Account;
 import lnhub.protocol.books.Entry;
 import lnhub.protocol.books.Totals;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.VisibleText;
-import lnhub.routing.graph.Graph;
-import lnhub.routing.graph.Node;
 
 /** Answers from the books, after bringing them up to date. */
 public final class BookCalls implements BooksApi {
@@ -108,11 +110,13 @@ public final class BookCalls implements BooksApi {
     }
 
     private Map<Account, Name> readNames() throws SQLException {
-        Graph graph = services.network().graph().get();
+        Map<ChannelRef, BookChannels.Summary> channels = books.channels().all();
+        Map<PublicKey, Bytes32> aliases = new KnownAliases(services.network().graph(), books.peers())
+                .update(channels.values().stream().map(channel -> channel.label().peer()).toList());
         Map<Account, Name> all = new HashMap<>();
-        books.channels().all().forEach((ref, channel) -> all.put(Account.of(ref), new Name(channel.label(),
-                graph.node(channel.label().peer()).flatMap(Node::announcement)
-                        .map(announced -> VisibleText.alias(announced.alias())).orElse(""), channel.ended())));
+        channels.forEach((ref, channel) -> all.put(Account.of(ref), new Name(channel.label(),
+                Optional.ofNullable(aliases.get(channel.label().peer())).map(VisibleText::alias).orElse(""),
+                channel.ended())));
         names = new Names(all, Instant.now());
         return all;
     }
@@ -142,11 +146,11 @@ public final class BookCalls implements BooksApi {
     }
 
     @Override
-    public CompletionStage<Page<Entry>> entries(long fromMs, long toMs) {
+    public CompletionStage<Page<Entry>> entries(long fromMs, long toMs, boolean summed) {
         return ask(() -> {
             requireComplete();
-            BookExport.Slice<Entry> slice = export.entries(fromMs, toMs);
-            return page(slice.lines(), slice.nextMs(), toMs,
+            BookExport.Slice<Entry> slice = export.entries(fromMs, toMs, summed);
+            return page(slice.lines(), slice, toMs,
                     slice.lines().stream().flatMap(entry -> Stream.of(entry.from(), entry.to(), entry.about())));
         });
     }
@@ -156,7 +160,7 @@ public final class BookCalls implements BooksApi {
         return ask(() -> {
             requireComplete();
             BookExport.Slice<BookSums.Day> slice = export.days(fromMs, toMs);
-            return page(days(slice.lines()), slice.nextMs(), toMs, slice.lines().stream().map(BookSums.Day::account));
+            return page(days(slice.lines()), slice, toMs, slice.lines().stream().map(BookSums.Day::account));
         });
     }
 
@@ -166,12 +170,13 @@ public final class BookCalls implements BooksApi {
         }
     }
 
-    private <T> Page<T> page(List<T> lines, long nextMs, long toMs, Stream<Account> accounts) throws SQLException {
+    private <T> Page<T> page(List<T> lines, BookExport.Slice<?> slice, long toMs, Stream<Account> accounts)
+            throws SQLException {
         Names last = names;
         boolean known = last.read().plus(NAMES_KEPT).isAfter(Instant.now())
                 && accounts.filter(account -> account.channel().isPresent()).allMatch(last.byAccount()::containsKey);
         return new Page<>(lines, known ? last.byAccount() : readNames(),
-                nextMs < toMs ? OptionalLong.of(nextMs) : OptionalLong.empty());
+                slice.nextMs() < toMs ? OptionalLong.of(slice.nextMs()) : OptionalLong.empty(), slice.summed());
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import lnhub.actors.directory.Tables;
+import lnhub.actors.services.Refusals;
 import lnhub.persistence.tables.BookSums;
 import lnhub.persistence.tables.BookTables;
 import lnhub.persistence.tables.ForwardingHistory;
@@ -24,16 +25,28 @@ import lnhub.protocol.units.ChannelRef;
 record BookExport(Tables tables) {
     private static final int ROWS = 2_000;
 
-    /** @param nextMs where the next page begins */
-    record Slice<T>(List<T> lines, long nextMs) {
+    /**
+     * @param nextMs where the next page begins
+     * @param summed whether that is inside a day whose forwards were given as sums
+     */
+    record Slice<T>(List<T> lines, long nextMs, boolean summed) {
     }
 
-    /** All that has one time is on one page. */
-    Slice<Entry> entries(long fromMs, long toMs) throws SQLException {
+    /**
+     * All that has one time is on one page.
+     *
+     * @param summed as the page before has said
+     */
+    Slice<Entry> entries(long fromMs, long toMs, boolean summed) throws SQLException {
         BookTables books = tables.books();
-        // A day of which any forward is deleted stands as its sums.
-        long singleFromMs = BookSums.midnightMs(BookSums.date(books.retention().keptFromMs() - 1).plusDays(1));
-        boolean folded = fromMs < singleFromMs;
+        long keptFromMs = books.retention().keptFromMs();
+        // A day of which any forward is deleted stands as its sums, unless its first forwards were given singly.
+        long singleFromMs = BookSums.midnightMs(BookSums.date(keptFromMs - 1).plusDays(1));
+        boolean folded = fromMs < singleFromMs && (summed || isMidnight(fromMs));
+        if (!folded && keptFromMs > fromMs) {
+            throw Refusals.precondition("the export is incomplete, since forwards of " + BookSums.date(fromMs)
+                    + " were deleted meanwhile: export again");
+        }
         long endMs = Math.min(toMs, books.entries().timeAfter(fromMs, ROWS).orElse(toMs));
         List<Entry> entries = new ArrayList<>();
         if (folded) {
@@ -47,13 +60,17 @@ record BookExport(Tables tables) {
             endMs = Math.max(fromMs + 1, Math.min(endMs, tables.history().timeAfter(fromMs, ROWS).orElse(toMs)));
             tables.history().between(fromMs, endMs).forEach(forward -> entries.addAll(ofForward(forward)));
             if (books.retention().keptFromMs() > fromMs) {
-                return entries(fromMs, toMs);
+                return entries(fromMs, toMs, false);
             }
         }
         entries.addAll(labelled(books.entries().between(fromMs, endMs)));
         entries.removeIf(entry -> entry.msat() == 0);
         entries.sort(Comparator.comparingLong(Entry::atMs));
-        return new Slice<>(entries, endMs);
+        return new Slice<>(entries, endMs, folded && !isMidnight(endMs));
+    }
+
+    private static boolean isMidnight(long ms) {
+        return ms % BookSums.DAY_MS == 0;
     }
 
     private static List<Entry> ofForward(ForwardingHistory.Forward forward) {
@@ -98,12 +115,12 @@ record BookExport(Tables tables) {
             Optional<LocalDate> day = tables.books().sums().firstDay(next)
                     .filter(first -> BookSums.midnightMs(first) < toMs);
             if (day.isEmpty()) {
-                return new Slice<>(days, toMs);
+                return new Slice<>(days, toMs, false);
             }
             tables.books().sums().of(day.get()).stream().filter(sums -> !sums.totals().equals(Totals.ZERO))
                     .forEach(days::add);
             next = day.get().plusDays(1);
         }
-        return new Slice<>(days, BookSums.midnightMs(next));
+        return new Slice<>(days, BookSums.midnightMs(next), false);
     }
 }

@@ -1,6 +1,8 @@
 package lnhub.actors.books;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -8,7 +10,11 @@ import lnhub.actors.Questions;
 import lnhub.actors.Reconciler;
 import lnhub.actors.api.BooksApi;
 import lnhub.actors.cluster.OldestMember;
+import lnhub.actors.forward.ChannelStateChanges;
 import lnhub.actors.services.ApiServices;
+import lnhub.protocol.channel.Normal;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.Bytes32;
 
 /** The oldest process keeps the books up to date, enters opening balances, and deletes old forwards. */
 public final class BookUpkeep {
@@ -21,6 +27,7 @@ public final class BookUpkeep {
     private final BooksApi calls;
     private final Questions blocking;
     private final Optional<Duration> keepForwards;
+    private final KnownAliases aliases;
 
     /** @param keepForwards empty: for ever */
     public BookUpkeep(ApiServices services, Bookkeeper keeper, BooksApi calls, Questions blocking,
@@ -30,17 +37,32 @@ public final class BookUpkeep {
         this.calls = calls;
         this.blocking = blocking;
         this.keepForwards = keepForwards;
+        this.aliases = new KnownAliases(services.network().graph(), services.tables().books().peers());
     }
 
     public void start() {
+        services.channels().all().stateChanges().listen(this::keepAliasAtClose);
         Reconciler.every(services.system(), PAUSE, "keep the books", () ->
                 OldestMember.isSelf(services.system()) && keeper.isAllowed() ? run()
                         : CompletableFuture.completedFuture(null));
     }
 
+    /** The next round may be too late, where blocks come fast. If this write fails, that round tries again. */
+    private void keepAliasAtClose(ChannelStateChanges.Change change) {
+        if (change.before().orElse(null) instanceof Normal open && !(change.after() instanceof Normal)) {
+            Map<PublicKey, Bytes32> alias = aliases.announced(List.of(open.funded().params().remoteNodeId()));
+            blocking.ask(() -> {
+                aliases.table().put(alias);
+                return null;
+            });
+        }
+    }
+
     /** One round. */
     public CompletionStage<Void> run() {
-        return untilDone(() -> keeper.catchUp(STEP)).thenCompose(_ -> deleteOldForwards())
+        return blocking.ask(() -> aliases.update(services.channels().all().all().stream()
+                        .map(channel -> channel.params().remoteNodeId()).toList()))
+                .thenCompose(_ -> untilDone(() -> keeper.catchUp(STEP))).thenCompose(_ -> deleteOldForwards())
                 .thenCompose(_ -> blocking.ask(services.tables().books().backlog()::unopened))
                 .thenCompose(unopened -> unopened.isEmpty() ? CompletableFuture.completedFuture(null)
                         : calls.check().thenRun(() -> { }));

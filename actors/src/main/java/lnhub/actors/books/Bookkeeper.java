@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import lnhub.actors.chain.Chain;
 import lnhub.actors.directory.Tables;
 import lnhub.persistence.tables.BookBacklog;
 import lnhub.persistence.tables.BookChannels;
@@ -26,11 +27,11 @@ public final class Bookkeeper {
     private final ReentrantLock working = new ReentrantLock(true);
 
     /** @param isCommitted whether no process of a release without books can run any more */
-    public Bookkeeper(Tables tables, PaymentBookings payments, Supplier<BookChannels.Now> now,
+    public Bookkeeper(Tables tables, Chain blocks, PaymentBookings payments, Supplier<BookChannels.Now> now,
             BooleanSupplier isCommitted) {
         this.tables = tables;
         this.payments = payments;
-        this.chain = new ChainBookings(tables.transactions(), tables.books());
+        this.chain = new ChainBookings(tables.transactions(), tables.books(), new BlockTimes(blocks));
         this.now = now;
         this.isCommitted = isCommitted;
     }

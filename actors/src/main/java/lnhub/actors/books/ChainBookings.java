@@ -19,7 +19,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 
 /** Enters the transactions and the closes that have changed, or takes them back after a reorganisation. Blocks. */
-record ChainBookings(WalletTransactions wallet, BookTables books) {
+record ChainBookings(WalletTransactions wallet, BookTables books, BlockTimes times) {
     private static final int PAGE = 100;
 
     /** @return false if some are left */
@@ -42,7 +42,9 @@ record ChainBookings(WalletTransactions wallet, BookTables books) {
 
     private List<Entry> ofClose(ChannelRef channel) throws SQLException {
         return books.channels().close(channel)
-                .map(close -> close.remainder().entries(channel, close.ended(), close.paid(), close.atMs()))
+                .map(close -> close.remainder().entries(channel, close.ended(), close.paid(),
+                        close.remainder().height() == 0 ? close.atMs()
+                                : times.ms(close.remainder().height()).orElse(close.atMs())))
                 .orElse(List.of());
     }
 
@@ -57,7 +59,8 @@ record ChainBookings(WalletTransactions wallet, BookTables books) {
         Optional<WalletTransactions.Row> row = wallet.find(txid);
         if (row.isEmpty()) {
             return dated.stream().filter(each -> each.movement().height() > 0).findFirst()
-                    .map(first -> TransactionEntries.of(txid, first.atMs(), movements, Optional.empty()))
+                    .map(first -> TransactionEntries.of(txid, times.ms(first.movement().height()).orElse(first.atMs()),
+                            movements, Optional.empty()))
                     .orElse(List.of());
         }
         return row.get().height() == WalletTransactions.UNCONFIRMED ? List.of()

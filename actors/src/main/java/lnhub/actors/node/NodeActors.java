@@ -525,7 +525,8 @@ public final class NodeActors {
 
     private BooksApi startBooks(ApiServices services) {
         KryoRegistry registry = AkkaKryoSerializer.registry(system);
-        Bookkeeper keeper = new Bookkeeper(tables, new PaymentBookings(outside.database(), new KryoCodec(registry)),
+        Bookkeeper keeper = new Bookkeeper(tables, outside.chain(),
+                new PaymentBookings(outside.database(), new KryoCodec(registry)),
                 () -> new BookChannels.Now(settings.clock().millis(), outside.view().height()),
                 () -> registry.clusterVersion().allows(2));
         Questions blocking = new Questions(system.dispatchers().lookup(BOOKS));

@@ -24,6 +24,8 @@ import lnhub.protocol.units.TimeSpan;
 /** The calls of the books, and lnd's call that deletes old forwards. */
 final class BooksService extends BooksGrpc.BooksImplBase {
     private static final LocalDate LAST_DAY = LocalDate.of(9999, 12, 31);
+    /** A page is named by its first millisecond, plus this bit for {@link BooksApi.Page#summed}. */
+    private static final long SUMMED = 1L << 52;
 
     private final NodeApi node;
 
@@ -46,17 +48,18 @@ final class BooksService extends BooksGrpc.BooksImplBase {
         long beginMs = midnightMs(date("from", request.getFrom()).orElse(LocalDate.EPOCH));
         long toMs = midnightMs(date("to", request.getTo()).orElse(LAST_DAY).plusDays(1));
         Refusals.check(beginMs < toMs, "the period ends before it begins");
-        Refusals.within("page", request.getPage(), 0, toMs - 1);
-        long fromMs = Math.max(beginMs, request.getPage());
+        Refusals.within("page", request.getPage() & ~SUMMED, 0, toMs - 1);
+        long fromMs = Math.max(beginMs, request.getPage() & ~SUMMED);
         return request.getDaily()
                 ? node.books().dailySums(fromMs, toMs).thenApply(page -> next(page)
                         .addAllDays(page.lines().stream().map(new BookMessages(page.names())::day).toList()))
-                : node.books().entries(fromMs, toMs).thenApply(page -> next(page)
+                : node.books().entries(fromMs, toMs, (request.getPage() & SUMMED) != 0).thenApply(page -> next(page)
                         .addAllEntries(page.lines().stream().map(new BookMessages(page.names())::entry).toList()));
     }
 
     private static ExportBooksResponse.Builder next(BooksApi.Page<?> page) {
-        return ExportBooksResponse.newBuilder().setNextPage(page.nextMs().orElse(0));
+        return ExportBooksResponse.newBuilder()
+                .setNextPage(page.nextMs().stream().map(ms -> page.summed() ? ms | SUMMED : ms).findAny().orElse(0));
     }
 
     @Override

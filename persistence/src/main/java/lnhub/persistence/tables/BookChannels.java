@@ -34,7 +34,7 @@ public final class BookChannels {
 
     private final DataSource dataSource;
 
-    /** The chain's tip at some moment. Few transactions need it, as the wallet has the time of its own. */
+    /** The chain's tip at some moment. It gives an estimate of a block's time, for when the chain lacks the block. */
     public record Now(long ms, int height) {
         long timeOf(int earlier) {
             return earlier == 0 ? ms : Math.max(0, ms - Math.max(0, height - earlier) * BLOCK_MS);

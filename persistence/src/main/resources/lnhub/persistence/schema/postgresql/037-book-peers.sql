@@ -1,0 +1,5 @@
+-- The latest alias of each peer in the books. The graph forgets a node with its last channel.
+CREATE TABLE IF NOT EXISTS book_peer (
+  peer BYTEA PRIMARY KEY,
+  alias BYTEA NOT NULL
+);
