@@ -42,6 +42,7 @@ import lnhub.actors.books.PaymentBookings;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.ChainWatcher;
+import lnhub.actors.chain.FreeUtxos;
 import lnhub.actors.chain.Publisher;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.channel.ChannelEntity;
@@ -341,7 +342,7 @@ public final class NodeActors {
         IntSupplier asleep = () -> awakening.areCounted() ? 0 : Math.max(0, open - directory.withAnchors());
         return new ZeroFeeOpenings(() -> features().supports(Features.ZERO_FEE_COMMITMENTS),
                 () -> outside.feeReserve().sat(directory, asleep.getAsInt() + 1), share::confirmedSat,
-                outside.wallet()::balance);
+                () -> FreeUtxos.forReserve(outside.wallet()));
     }
 
     private void shareWallet(WalletShare share) {

@@ -19,7 +19,7 @@ import lnhub.protocol.wire.OpenChannel;
  *
  * @param offered whether this process offers the feature
  * @param reserveSat with the new channel counted
- * @param polledSat the confirmed balance as it was last polled, so that a peer cannot make us ask the wallet
+ * @param polledSat what counted for the reserve at the last poll, so that a peer cannot make us ask the wallet
  * @param balance asks the wallet, for a channel of ours
  */
 public record ZeroFeeOpenings(BooleanSupplier offered, LongSupplier reserveSat, LongSupplier polledSat,

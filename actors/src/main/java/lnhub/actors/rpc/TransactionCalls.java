@@ -265,26 +265,31 @@ final class TransactionCalls implements TransactionApi {
         Refusals.within("the fee rate in sat per 1000 weight units", feeratePerKw, FeeRates.FLOOR_PER_KW,
                 MAX_FEERATE_PER_KW);
         Refusals.check(mostSat > 0, "budget must say what it may cost, in satoshi");
+        // The UTXOs first: one that a child spends meanwhile is then in the channel's state.
+        return Refusals.ofWallet(services.chain().wallet().utxos()).thenCompose(coins ->
+                hasten(channel, new Command.Hasten(feeratePerKw, mostSat), FreeUtxos.of(coins)));
+    }
+
+    private CompletionStage<Void> hasten(OutPoint channel, Command.Hasten haste, FreeUtxos free) {
         return services.channels().members().find(channel).thenCompose(found -> {
             ShownChannel closing = found.filter(TransactionCalls::waitsForABlock).orElseThrow(() ->
                     Refusals.precondition("no transaction of this channel waits for a block that we could pay for"));
-            Command.Hasten haste = new Command.Hasten(feeratePerKw, mostSat);
+            if (closing.state() instanceof OnChain forced) {
+                forced.transaction().ifPresent(commitment -> requireReach(CommitmentCpfp.of(forced, commitment),
+                        CommitmentCpfp.utxos(forced, free.forClaims()), haste));
+            }
             CompletionStage<?> possible = closing.state() instanceof Closing agreed ? requireChild(agreed, haste)
-                    : requireReach((OnChain) closing.state(), haste);
+                    : CompletableFuture.completedFuture(null);
             return possible.thenCompose(yes -> services.order(closing.ref(), new ChannelCommand.Tell(haste)));
         });
     }
 
     /** A child that cannot reach the feerate would spend its whole budget, and leave the commitment waiting. */
-    private CompletionStage<Void> requireReach(OnChain forced, Command.Hasten haste) {
-        return Refusals.ofWallet(services.chain().wallet().utxos()).thenAccept(coins -> forced.transaction()
-                .map(commitment -> CommitmentCpfp.of(forced, commitment)).ifPresent(cpfp -> {
-                    List<FeeInput> utxos = CommitmentCpfp.utxos(forced, FreeUtxos.of(coins).forClaims());
-                    requireReach(haste, cpfp.highestPerKw(utxos, haste.budgetSat()),
-                            cpfp.highestPerKw(utxos, Long.MAX_VALUE) >= haste.feeratePerKw() ? "allow more (budget)"
-                                    : "the wallet's confirmed UTXOs pay for no more within the limit on inputs, so"
-                                            + " deposit more, or merge small ones with \"hub wallet consolidate\"");
-                }));
+    private static void requireReach(CommitmentCpfp cpfp, List<FeeInput> utxos, Command.Hasten haste) {
+        requireReach(haste, cpfp.highestPerKw(utxos, haste.budgetSat()),
+                cpfp.highestPerKw(utxos, Long.MAX_VALUE) >= haste.feeratePerKw() ? "allow more (budget)"
+                        : "the wallet's confirmed UTXOs pay for no more within the limit on inputs, so deposit more, or"
+                                + " merge small ones with \"hub wallet consolidate\"");
     }
 
     private static void requireReach(Command.Hasten haste, long highestPerKw, String remedy) {

@@ -25,6 +25,7 @@ import lnhub.actors.services.Errand;
 import lnhub.actors.services.Refusals;
 import lnhub.actors.services.SendAllFee;
 import lnhub.protocol.sweep.SweepPromise;
+import lnhub.protocol.sweep.UtxoWorth;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
@@ -55,8 +56,11 @@ final class WalletCalls {
         Wallet wallet = services.chain().wallet();
         return Refusals.ofWallet(wallet.balance().thenCombine(wallet.utxos(), (balance, coins) -> {
             FreeUtxos free = FreeUtxos.of(coins);
+            UtxoWorth worth = new UtxoWorth(free.forClaims(),
+                    channels.all().stream().allMatch(channel -> channel.params().format().funderPaysFee())
+                            ? UtxoWorth.MAX_INPUTS : UtxoWorth.MAX_TRUC_INPUTS);
             // The list of UTXOs also has block rewards that are not mature.
-            long promisedPerKw = Math.min(free.worth().promisedPerKw(channels.withAnchors(), channels.mostSlots()),
+            long promisedPerKw = Math.min(worth.promisedPerKw(channels.withAnchors(), channels.mostSlots()),
                     SweepPromise.feeratePerKw(balance.confirmedSat(), channels.withAnchors(), channels.mostSlots()));
             return new WalletBalance(balance.confirmedSat(), balance.unconfirmedSat(), balance.lockedSat(),
                     balance.feeReserveSat(), promisedPerKw, balance.confirmedSat() - free.forReserveSat(balance));

@@ -72,6 +72,13 @@ class CheckupTest {
     }
 
     @Test
+    void aReserveInSmallUtxosAsksForMergingThem() {
+        WalletBalance small = new WalletBalance(50_000, 0, 0, 10_000, 0, 44_000);
+        assertThat(findings(true, member(State.UP, 0, 3), List.of(), small))
+                .singleElement().extracting(Finding::todo).asString().contains("hub wallet consolidate", "4,000 sat");
+    }
+
+    @Test
     void whatMustBeDoneComesFirst() {
         List<Finding> found = findings(true, member(State.UNREACHABLE, 7, 5_000), pending(),
                 new WalletBalance(4_000, 1_000, 0, 10_000, 0, 0));

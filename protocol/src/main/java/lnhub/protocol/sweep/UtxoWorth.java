@@ -14,16 +14,22 @@ import lnhub.protocol.claims.FeeInput;
 public final class UtxoWorth {
     /** The most UTXOs that a claim spends. More would make a transaction that is hard to relay. */
     public static final int MAX_INPUTS = 100;
+    /** What the child of a zero-fee commitment has room for in its 1,000 vB (BIP 431). */
+    public static final int MAX_TRUC_INPUTS = 12;
 
     private final List<FeeInput> large;
     private final List<FeeInput> small;
 
     public UtxoWorth(Collection<FeeInput> utxos) {
+        this(utxos, MAX_INPUTS);
+    }
+
+    public UtxoWorth(Collection<FeeInput> utxos, int maxInputs) {
         List<FeeInput> sorted = utxos.stream()
                 .sorted(Comparator.comparingLong(FeeInput::amountSat).thenComparing(FeeInput::outPoint).reversed())
                 .toList();
         large = sorted.stream().filter(utxo -> !isSmall(utxo.amountSat())).toList();
-        small = sorted.stream().skip(large.size()).limit(MAX_INPUTS).toList();
+        small = sorted.stream().skip(large.size()).limit(maxInputs).toList();
     }
 
     public static boolean isSmall(long amountSat) {
