@@ -107,6 +107,9 @@ class BooksIT {
             String id = hub.ask("fwdinghistory").at("/forwarding_events/0/chan_id_out").asText();
             return !id.equals(firstId) && id.equals(channel(hub, bob).path("scid").asText());
         });
+        // The close loses its last millisatoshi.
+        pay(alice, hub.invoice("--amt_msat 1001"), hub, "");
+        requireBalanced();
         hub.ask("closechannel --chan_point " + toBob);
         bob.ask("closechannel --chan_point " + channel(bob, alice).path("channel_point").asText());
         alice.ask("closechannel --force --chan_point " + channel(alice, hub).path("channel_point").asText());
