@@ -130,6 +130,7 @@ class BooksIT {
         network.mine(80);
         Await.until("the graph to forget bob",
                 () -> !hub.ask("describegraph").findValuesAsText("alias").contains("bob"));
+        assertThat(hub.ask("fwdinghistory").at("/forwarding_events/0/peer_alias_out").asText()).isEqualTo("bob");
         JsonNode ofBob = hub.ask("books --json").path("lines").valueStream()
                 .filter(line -> line.at("/account/peer_alias").asText().equals("bob")).findAny().orElseThrow();
         long chainFeeMsat = kinds.get("opening_fee") + kinds.get("splice_fee") + kinds.get("closing_fee");

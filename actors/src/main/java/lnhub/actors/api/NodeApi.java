@@ -409,7 +409,8 @@ public interface NodeApi extends NodeParts {
             Set<ShortChannelId> outgoing) {
     }
 
-    record ForwardingPage(List<Forward> forwards) {
+    /** @param closedAliases of the peers of its closed channels, which the graph may have forgotten */
+    record ForwardingPage(List<Forward> forwards, Map<ShortChannelId, String> closedAliases) {
     }
 
     /** A settled forward. The fee is {@code amountInMsat - amountOutMsat}. */

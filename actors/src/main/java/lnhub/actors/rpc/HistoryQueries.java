@@ -26,6 +26,7 @@ import lnhub.protocol.channel.Live;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.units.VisibleText;
 
 /** The forwarding history, with the names that the network has for our channels. */
 final class HistoryQueries implements RecentForwardsApi {
@@ -48,15 +49,29 @@ final class HistoryQueries implements RecentForwardsApi {
             List<Bytes32> incoming = refs(query.incoming());
             List<Bytes32> outgoing = refs(query.outgoing());
             if (incoming.isEmpty() != query.incoming().isEmpty() || outgoing.isEmpty() != query.outgoing().isEmpty()) {
-                return new ForwardingPage(List.of());
+                return new ForwardingPage(List.of(), Map.of());
             }
-            return new ForwardingPage(named(services.tables().history()
-                    .page(fromMs, toMs, query.offset(), query.limit(), incoming, outgoing)));
+            Map<Bytes32, ShortChannelId> names = new HashMap<>();
+            List<Forward> forwards = named(services.tables().history()
+                    .page(fromMs, toMs, query.offset(), query.limit(), incoming, outgoing), names);
+            return new ForwardingPage(forwards, closedAliases(names));
         });
     }
 
-    private List<Forward> named(List<ForwardingHistory.Forward> rows) throws SQLException {
-        Map<Bytes32, ShortChannelId> names = new HashMap<>();
+    private Map<ShortChannelId, String> closedAliases(Map<Bytes32, ShortChannelId> names) throws SQLException {
+        Map<ShortChannelId, String> aliases = new HashMap<>();
+        for (Map.Entry<Bytes32, ShortChannelId> name : names.entrySet()) {
+            ChannelRef ref = new ChannelRef(name.getKey());
+            if (services.channels().all().get(ref).isEmpty() && !name.getValue().equals(UNKNOWN)) {
+                services.tables().books().peers().aliasOf(ref)
+                        .ifPresent(alias -> aliases.put(name.getValue(), VisibleText.alias(alias)));
+            }
+        }
+        return aliases;
+    }
+
+    private List<Forward> named(List<ForwardingHistory.Forward> rows, Map<Bytes32, ShortChannelId> names)
+            throws SQLException {
         List<Forward> forwards = new ArrayList<>();
         for (ForwardingHistory.Forward row : rows) {
             forwards.add(new Forward(name(row.incomingChannel(), names), name(row.outgoingChannel(), names),
@@ -68,7 +83,7 @@ final class HistoryQueries implements RecentForwardsApi {
 
     @Override
     public CompletionStage<List<Forward>> latest(int forwards) {
-        return services.tables().ask(() -> named(services.tables().history().latest(forwards)));
+        return services.tables().ask(() -> named(services.tables().history().latest(forwards), new HashMap<>()));
     }
 
     @Override

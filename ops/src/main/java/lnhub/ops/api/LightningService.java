@@ -295,7 +295,8 @@ final class LightningService extends BackupService {
                     channels(request.getOutgoingChanIdsList())));
         }, page -> {
             ForwardingHistoryResponse history = GraphMessages.history(page.forwards(), offset);
-            return request.getPeerAliasLookup() ? PeerAliases.in(history, node.network()) : history;
+            return request.getPeerAliasLookup() ? PeerAliases.in(history, page.closedAliases(), node.network())
+                    : history;
         });
     }
 

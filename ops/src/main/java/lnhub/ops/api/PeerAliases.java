@@ -1,5 +1,6 @@
 package lnhub.ops.api;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -23,9 +24,11 @@ final class PeerAliases {
         return ListChannelsResponse.newBuilder().addAllChannels(named).build();
     }
 
-    static ForwardingHistoryResponse in(ForwardingHistoryResponse response, NetworkApi network) {
-        Map<ShortChannelId, String> aliases = of(response.getForwardingEventsList().stream()
-                .flatMap(event -> Stream.of(event.getChanIdIn(), event.getChanIdOut())), network);
+    static ForwardingHistoryResponse in(ForwardingHistoryResponse response, Map<ShortChannelId, String> closed,
+            NetworkApi network) {
+        Map<ShortChannelId, String> aliases = new HashMap<>(closed);
+        aliases.putAll(of(response.getForwardingEventsList().stream()
+                .flatMap(event -> Stream.of(event.getChanIdIn(), event.getChanIdOut())), network));
         List<ForwardingEvent> named = response.getForwardingEventsList().stream().map(event -> event.toBuilder()
                 .setPeerAliasIn(alias(aliases, event.getChanIdIn()))
                 .setPeerAliasOut(alias(aliases, event.getChanIdOut())).build()).toList();

@@ -372,7 +372,7 @@ final class SimulatedNode implements NodeApi {
     public CompletionStage<ForwardingPage> forwardingHistory(ForwardingQuery query) {
         synchronized (network) {
             return now(new ForwardingPage(
-                    network.forwards.stream().skip(query.offset()).limit(query.limit()).toList()));
+                    network.forwards.stream().skip(query.offset()).limit(query.limit()).toList(), Map.of()));
         }
     }
 
