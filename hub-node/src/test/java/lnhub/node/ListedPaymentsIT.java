@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import lnhub.actors.api.WalletApi;
 import lnhub.actors.chain.Wallet;
 import lnhub.node.config.NodeConfig;
@@ -144,6 +145,28 @@ class ListedPaymentsIT {
                 table.put(new WalletTransactions.Row(txid, 1, txid, 1_000, 294, 0, false, new BitSet(), new BitSet(),
                         Bytes.EMPTY));
             }
+        }
+    }
+
+    @Test
+    void smallUtxosAreMerged(@TempDir Path folder) throws Exception {
+        try (TestNetwork network = new TestNetwork(folder)) {
+            Cli alice = new Cli(network.start("alice"));
+            network.fund(alice.node(), 1);
+            Supplier<String> address = () -> alice.ask("newaddress").path("address").asText();
+            Supplier<List<Long>> small = () -> alice.ask("listunspent --min_confs 1").path("utxos").valueStream()
+                    .map(utxo -> utxo.path("amount_sat").asLong()).filter(sat -> sat < 60_000).sorted().toList();
+            alice.ask("sendmany {\"%s\":600,\"%s\":7000,\"%s\":8000}".formatted(address.get(), address.get(),
+                    address.get()));
+            network.mine(1);
+            Await.until("three small UTXOs", () -> small.get().size() == 3);
+
+            alice.ask("wallet consolidate --sat_per_vbyte 10");
+            network.mine(1);
+
+            Await.until("two of them in one", () -> small.get().equals(List.of(600L, 15_000L - 1_775)));
+            assertThat(alice.run("wallet consolidate --sat_per_vbyte 10")).returns(1, Cli.Result::status)
+                    .extracting(Cli.Result::err).asString().contains("nothing was merged");
         }
     }
 }

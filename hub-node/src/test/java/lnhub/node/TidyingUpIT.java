@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Supplier;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.command.Verbs;
 import lnhub.ops.lnrpc.DeletePaymentRequest;
@@ -159,28 +158,6 @@ class TidyingUpIT {
                 assertThat(unconfirmed(ofBob)).anySatisfy(child ->
                         assertThat(child.getTotalFees()).isBetween(20_000L, 30_000L));
             }
-        }
-    }
-
-    @Test
-    void smallUtxosAreMerged(@TempDir Path folder) throws Exception {
-        try (TestNetwork network = new TestNetwork(folder)) {
-            Cli alice = new Cli(network.start("alice"));
-            network.fund(alice.node(), 1);
-            Supplier<String> address = () -> alice.ask("newaddress").path("address").asText();
-            Supplier<List<Long>> small = () -> alice.ask("listunspent --min_confs 1").path("utxos").valueStream()
-                    .map(utxo -> utxo.path("amount_sat").asLong()).filter(sat -> sat < 60_000).sorted().toList();
-            alice.ask("sendmany {\"%s\":600,\"%s\":7000,\"%s\":8000}".formatted(address.get(), address.get(),
-                    address.get()));
-            network.mine(1);
-            Await.until("three small UTXOs", () -> small.get().size() == 3);
-
-            alice.ask("wallet consolidate --sat_per_vbyte 10");
-            network.mine(1);
-
-            Await.until("two of them in one", () -> small.get().equals(List.of(600L, 15_000L - 1_775)));
-            assertThat(run(1, alice.node(), "wallet", "consolidate", "--sat_per_vbyte", "10"))
-                    .contains("nothing was merged");
         }
     }
 

@@ -278,7 +278,7 @@ public final class FakeNode implements NodeApi {
 
     @Override
     public CompletionStage<WalletBalance> walletBalance() {
-        return answer(new WalletBalance(70, 20, 10, 5, 1_875, 0));
+        return answer(new WalletBalance(70, 20, 10, 5, 1_875));
     }
 
     @Override

@@ -178,6 +178,12 @@ public interface NodeApi extends NodeParts {
      */
     record WalletBalance(long confirmedSat, long unconfirmedSat, long lockedSat, long feeReserveSat,
             long promisedPerKw, long uncountedSat) {
+        /** Of a wallet whose UTXOs all count. */
+        public WalletBalance(long confirmedSat, long unconfirmedSat, long lockedSat, long feeReserveSat,
+                long promisedPerKw) {
+            this(confirmedSat, unconfirmedSat, lockedSat, feeReserveSat, promisedPerKw, 0);
+        }
+
         public double promisedSatPerVbyte() {
             return promisedPerKw / 250.0;
         }

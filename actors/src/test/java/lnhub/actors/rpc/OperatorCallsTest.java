@@ -192,7 +192,7 @@ class OperatorCallsTest {
     void allCoinsAreSentWithoutTheFee() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
             String address = TestHub.get(hub.api.newAddress());
-            assertThat(TestHub.get(hub.api.walletBalance())).isEqualTo(new WalletBalance(50_000, 7, 9, 0, 25_000, 0));
+            assertThat(TestHub.get(hub.api.walletBalance())).isEqualTo(new WalletBalance(50_000, 7, 9, 0, 25_000));
             Bytes32 txid = TestHub.get(hub.api.sendCoins(pay(address, 0, OptionalInt.empty())));
             assertThat(txid).isEqualTo(TestStates.bytes32(5));
             assertThat(hub.wallet.lastSentSat).isEqualTo(50_000 - FakeWallet.FEE_SAT);
@@ -208,33 +208,6 @@ class OperatorCallsTest {
             hub.wallet.confirmedSat = 100;
             assertRefused(hub.api.sendCoins(pay(address, 0, OptionalInt.empty())),
                     Code.FAILED_PRECONDITION, "100 sat to spend");
-        }
-    }
-
-    /** The transaction has 110 vB. */
-    @Test
-    void sendingAllIsRefusedWithTheHighestFeerateThatLeavesMoreThanItsFee() throws Exception {
-        try (TestHub hub = new TestHub(folder)) {
-            String address = TestHub.get(hub.api.newAddress());
-            hub.wallet.holds(1, 15_000, FakeSigner.SCRIPT);
-            for (int satPerVbyte : new int[] {69, 160, 4_000}) {
-                assertRefused(hub.api.sendCoins(pay(address, 0, OptionalInt.of(satPerVbyte * 250))),
-                        Code.INVALID_ARGUMENT, "the highest feerate that would do is 68 sat/vB");
-            }
-            assertThat(hub.wallet.lastSentSat).isZero();
-            TestHub.get(hub.api.sendCoins(pay(address, 0, OptionalInt.of(68 * 250))));
-            assertThat(hub.wallet.lastSentSat).isPositive();
-        }
-    }
-
-    @Test
-    void tinyUtxosPromiseNoHighFeerate() throws Exception {
-        try (TestHub hub = new TestHub(folder)) {
-            hub.show(1, TestStates.normal(1));
-            hub.wallet.holds(19_600, 1_000, FakeSigner.SCRIPT);
-            WalletBalance balance = TestHub.get(hub.api.walletBalance());
-            assertThat(balance.promisedSatPerVbyte()).isBetween(1.0, 4.0);
-            assertThat(balance.uncountedSat()).isEqualTo(19_600_000);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.NodeApi.Refused.Code;
 import lnhub.actors.api.TransactionApi;
@@ -29,6 +30,7 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ClaimRequest.Unconfirmed;
+import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -398,5 +400,32 @@ class TransactionCallsTest {
     void aChildThatWouldCostTooMuchIsRefusedWithTheHighestFeerate() {
         assertRefused(transactions.raiseFee(new TransactionApi.RaiseFee(COIN, OptionalInt.of(250_000),
                 OptionalInt.empty(), OptionalLong.empty())), Code.FAILED_PRECONDITION, "would do is 259 sat/vB");
+    }
+
+    /** The transaction has 110 vB. */
+    @Test
+    void sendingAllIsRefusedWithTheHighestFeerateThatLeavesMoreThanItsFee() throws Exception {
+        String address = TestHub.get(hub.api.newAddress());
+        hub.wallet.holds(1, 15_000, FakeSigner.SCRIPT);
+        for (int satPerVbyte : new int[] {69, 160, 4_000}) {
+            assertRefused(hub.api.sendCoins(all(address, satPerVbyte)),
+                    Code.INVALID_ARGUMENT, "the highest feerate that would do is 68 sat/vB");
+        }
+        assertThat(hub.wallet.lastSentSat).isZero();
+        TestHub.get(hub.api.sendCoins(all(address, 68)));
+        assertThat(hub.wallet.lastSentSat).isPositive();
+    }
+
+    @Test
+    void tinyUtxosPromiseNoHighFeerate() throws Exception {
+        hub.show(1, TestStates.normal(1));
+        hub.wallet.holds(19_600, 1_000, FakeSigner.SCRIPT);
+        NodeApi.WalletBalance balance = TestHub.get(hub.api.walletBalance());
+        assertThat(balance.promisedSatPerVbyte()).isBetween(1.0, 4.0);
+        assertThat(balance.uncountedSat()).isEqualTo(19_600_000);
+    }
+
+    private static NodeApi.SendCoins all(String address, int satPerVbyte) {
+        return new NodeApi.SendCoins(address, 0, true, OptionalInt.of(satPerVbyte * 250), "", CoinChoice.ANY);
     }
 }
