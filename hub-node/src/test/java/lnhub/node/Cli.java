@@ -11,6 +11,8 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import lnhub.node.sandbox.processes.LocalCluster;
 import lnhub.ops.command.Arguments;
@@ -74,5 +76,12 @@ record Cli(HubNode node) {
 
     String uri() {
         return node.nodeId() + "@" + NodeFile.text(node.lightningAddress());
+    }
+
+    /** As lookupinvoice shows it once its HTLCs are final, which is after their payer has the preimage. */
+    static JsonNode finalInvoice(Function<String, JsonNode> payee, String paymentHash) {
+        return Await.value("the invoice's HTLCs to be final",
+                () -> Optional.of(payee.apply("lookupinvoice " + paymentHash))
+                        .filter(invoice -> !invoice.path("state").asText().equals("ACCEPTED")));
     }
 }

@@ -162,7 +162,7 @@ class InteropBlindedIT {
             String offer = payee.apply("addoffer --amt 20000 --description tea").path("offer").asText();
             String invoice = cln.call("fetchinvoice", json("{'offer':'%s'}", offer)).path("invoice").asText();
             cln.call("xpay", json("{'invstring':'%s'}", invoice));
-            assertThat(payee.apply("lookupinvoice " + cln.call("decode", json("{'string':'%s'}", invoice))
+            assertThat(Cli.finalInvoice(payee, cln.call("decode", json("{'string':'%s'}", invoice))
                     .path("invoice_payment_hash").asText()).path("state").asText()).isEqualTo("SETTLED");
         }
     }

@@ -84,7 +84,7 @@ class OffersIT {
         assertThat(paid.path("fee_msat").asLong()).isPositive();
         assertThat(Cli.ask(cluster, "payoffer " + offer).path("fee_msat").asLong()).isZero();
 
-        JsonNode invoice = bob.ask("lookupinvoice " + paid.path("payment_hash").asText());
+        JsonNode invoice = Cli.finalInvoice(bob::ask, paid.path("payment_hash").asText());
         assertThat(Stream.of("state", "amt_paid_msat", "memo").map(key -> invoice.path(key).asText()))
                 .containsExactly("SETTLED", "50000000", "tea");
         assertThat(bob.run("payoffer " + offer).err()).contains("allow_self_payment");

@@ -188,7 +188,8 @@ class OperatorInputsIT {
         String screen = new String(paying.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(paying.waitFor()).as(screen).isEqualTo(state.equals("OPEN") ? 1 : 0);
         assertThat(screen.contains("\"amount_sat\": 12") && screen.contains("Confirm payment")).isEqualTo(asked);
-        assertThat(hub.ask("lookupinvoice " + invoice.path("r_hash").asText()).path("state").asText()).isEqualTo(state);
+        assertThat(Cli.finalInvoice(hub::ask, invoice.path("r_hash").asText()).path("state").asText())
+                .isEqualTo(state);
     }
 
     @Test

@@ -336,8 +336,10 @@ final class OwnNode implements AutoCloseable {
 
         @Override
         public boolean isPaid(String invoice) {
-            return client.lightning().lookupInvoice(PaymentHash.newBuilder().setRHash(hash(invoice)).build())
-                    .getState() == Invoice.InvoiceState.SETTLED;
+            PaymentHash hash = PaymentHash.newBuilder().setRHash(hash(invoice)).build();
+            return Await.value("the invoice's HTLCs to be final",
+                    () -> Optional.of(client.lightning().lookupInvoice(hash).getState())
+                            .filter(state -> state != Invoice.InvoiceState.ACCEPTED)) == Invoice.InvoiceState.SETTLED;
         }
 
         @Override

@@ -38,8 +38,11 @@ final class TestPayments {
         return ((InvoiceAnswer.Found) answer).view();
     }
 
+    /** Once the HTLCs that have its preimage are final, which is after their payer has heard of it. */
     static InvoiceView lookup(HubNode node, Bytes32 paymentHash) {
-        return ((InvoiceAnswer.Found) Await.get(node.assembly().actors().invoices().lookup(paymentHash))).view();
+        return Await.value("the invoice's HTLCs to be final", () -> Optional.of(
+                ((InvoiceAnswer.Found) Await.get(node.assembly().actors().invoices().lookup(paymentHash))).view())
+                .filter(view -> !view.isPendingSettle()));
     }
 
     /** The ways to a node over its channels with one peer, at the peer's default policy. */

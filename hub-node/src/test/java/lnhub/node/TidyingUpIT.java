@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.command.Verbs;
 import lnhub.ops.lnrpc.DeletePaymentRequest;
@@ -52,8 +53,9 @@ class TidyingUpIT {
             HubNode hub = nodes.hub();
             TestPayments.requirePaid(alice, bob, AMOUNT_MSAT, TestPayments.hints(bob, hub.nodeId()));
             try (NodeClient ofAlice = HubBetween.client(alice); NodeClient ofBob = HubBetween.client(bob)) {
-                InvoiceHTLC htlc = ofBob.lightning().listInvoices(ListInvoiceRequest.getDefaultInstance())
-                        .getInvoices(0).getHtlcs(0);
+                InvoiceHTLC htlc = Await.value("the HTLC to be final", () -> Optional.of(ofBob.lightning()
+                        .listInvoices(ListInvoiceRequest.getDefaultInstance()).getInvoices(0).getHtlcs(0))
+                        .filter(shown -> shown.getState() != InvoiceHTLCState.ACCEPTED));
                 assertThat(htlc.getState()).isEqualTo(InvoiceHTLCState.SETTLED);
                 assertThat(htlc.getChanId()).isNotZero();
                 assertThat(htlc.getAcceptHeight()).isBetween(1, htlc.getExpiryHeight());

@@ -68,6 +68,11 @@ public final class PaymentBookings {
         book(payments, rows.stream().filter(PaymentBookings::hasSucceeded).toList());
     }
 
+    /** Whatever its state. */
+    void bookInvoice(Bytes32 paymentHash) throws SQLException {
+        book(invoices, invoices.find(paymentHash).stream().toList());
+    }
+
     private static boolean hasSucceeded(Ledger.Row row) {
         return row.success() != 0 && row.record().length > 0;
     }
@@ -79,7 +84,7 @@ public final class PaymentBookings {
             Bytes32 hash = ledger == payments ? codec.decode(row.record(), PaymentView.class).order().paymentHash()
                     : codec.decode(row.record(), InvoiceView.class).invoice().paymentHash();
             Optional<Ledger.Row> payment = ledger == payments ? Optional.of(row) : succeeded(payments, hash);
-            Optional<Ledger.Row> invoice = ledger == invoices ? Optional.of(row) : succeeded(invoices, hash);
+            Optional<Ledger.Row> invoice = ledger == invoices ? Optional.of(row) : invoices.find(hash);
             List<InvoiceEvent.InvoiceSettled> received = invoice.isPresent() ? received(hash) : List.of();
             payment.ifPresent(paid -> postings.add(payment(paid, received)));
             invoice.ifPresent(paid -> postings.add(invoice(paid, received, payment.isPresent())));
@@ -131,7 +136,7 @@ public final class PaymentBookings {
                                 Account.OUTSIDE, Account.of(htlc.htlc().channel()), htlc.amountMsat(),
                                 Account.of(htlc.htlc().channel()), invoice.paymentHash().toHex())
                         .with(HtlcName.incoming(htlc.htlc().channel(), htlc.htlc().htlcId())).withMemo(memo)).toList(),
-                invoices.booking(row, true));
+                invoices.booking(row, hasSucceeded(row)));
     }
 
     /** Empty for a keysend, and for the invoice of an offer. */

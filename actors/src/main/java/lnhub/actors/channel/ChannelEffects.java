@@ -3,6 +3,7 @@ package lnhub.actors.channel;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,9 @@ final class ChannelEffects {
     private static final String SIGN = "sign";
     /** A connection without a peer has ended by then. */
     private static final Duration PEER_ASKED_WITHIN = Duration.ofSeconds(90);
+    /** As in Eclair: about what a failure takes to come back over a few hops. */
+    private static final long LONGEST_FAILURE_DELAY_MS = 1_000;
+    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final ChannelRef ref;
     private final ChannelServices services;
@@ -304,6 +308,10 @@ final class ChannelEffects {
             case Effect.OfferTo offer -> tell(offer.outgoing(), new Command.OfferHtlc(offer.offer()));
             case Effect.Hold hold -> services.node().deciders().accept(hold.forward());
             case Effect.Deliver deliver -> services.node().payees().deliver(ref, deliver);
+            case Effect.SendReceipt send -> services.node().payees().resolve(ref, send.receipt());
+            case Effect.DelayFailure delay -> timers.startSingleTimer(
+                    new ChannelCommand.Tell(new Command.FailDelayed(delay.htlcId())),
+                    Duration.ofMillis(RANDOM.nextLong(LONGEST_FAILURE_DELAY_MS)));
             case Effect.TellTaken taken -> taken(taken.origin());
             case Effect.TellRefused refused -> refused(refused);
             case Effect.SettleUpstream settle -> settle(settle);

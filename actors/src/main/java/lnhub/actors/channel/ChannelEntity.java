@@ -26,6 +26,8 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.wakeup.WakingOrder;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Command;
@@ -58,6 +60,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     private final long incarnation;
     private final ChannelSigner signer;
     private final ChannelEffects effects;
+    private final ClusterVersion clusterVersion;
     private Link link = Link.DOWN;
     private boolean hasWritten;
     /** Decided and not yet written, see {@link Channel#mayWaitForSignature}. The next message has it written. */
@@ -108,6 +111,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
         this.attempts = new EndedAttempts(services.settings().clock());
         this.opening = new OpeningDeadline(timers, services.settings().openWithin());
         this.effects = new ChannelEffects(ref, services, entities, context, timers, peer);
+        this.clusterVersion = AkkaKryoSerializer.registry(context.getSystem()).clusterVersion();
         this.revocations = new Revocations(services.tables().towers());
         this.pulse = new Pulse(timers, services.settings().tick(), effects::sleeps);
     }
@@ -395,7 +399,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     }
 
     private Context world() {
-        return services.context(ref, signer, effects.followedSince(), effects.walletScript());
+        return services.context(ref, signer, effects.followedSince(), effects.walletScript(), clusterVersion);
     }
 
     @Override

@@ -15,6 +15,8 @@ import lnhub.actors.chain.Wallet;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.tower.RevokedStates;
+import lnhub.persistence.kryo.Capability;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.channel.Relay;
@@ -34,12 +36,15 @@ public record ChannelServices(Identity identity, Settings settings, ChainAccess 
         Tables tables) {
 
     /** The world as one channel's next decision sees it. */
-    Context context(ChannelRef ref, ChannelSigner signer, int followedSince, Optional<Bytes> walletScript) {
+    Context context(ChannelRef ref, ChannelSigner signer, int followedSince, Optional<Bytes> walletScript,
+            ClusterVersion version) {
         ChainView view = chain.view();
         return new Context(identity.nodeId(), view.height(), view.heightForDeadlines(), followedSince,
                 settings.clock().millis(), settings.steady().millis(), view.feeratePerKw(), view, identity.chainHash(),
                 settings.policy(), signer, identity.nodeKey(), node.relay().from(ref), walletScript,
-                node.channels().policy(ref).cltvExpiryDelta(), node.localEntities().htlcs().roomOf(ref));
+                node.channels().policy(ref).cltvExpiryDelta(), node.localEntities().htlcs().roomOf(ref),
+                new Context.Capabilities(version.allows(Capability.INVOICE_RECEIPTS),
+                        version.allows(Capability.LONG_OUTCOMES)));
     }
 
     /** Who we are to the peer. */

@@ -1,6 +1,7 @@
 package lnhub.actors.channel;
 
 import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Receipt;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.units.Bytes;
@@ -11,6 +12,9 @@ public interface Payees {
 
     /** An HTLC for this node: answered with {@link lnhub.protocol.channel.Command.Settle}, as often as it is told. */
     void deliver(ChannelRef channel, Effect.Deliver delivery);
+
+    /** Answered with {@link lnhub.protocol.channel.Command.ForwardsStored}, as often as it is told. */
+    void resolve(ChannelRef channel, Receipt receipt);
 
     void taken(Origin.Local payment, ChannelRef channel);
 

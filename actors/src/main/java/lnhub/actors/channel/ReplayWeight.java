@@ -49,7 +49,6 @@ final class ReplayWeight {
     }
 
     private static long of(Settlement settlement) {
-        return settlement.attribution().length()
-                + (settlement instanceof Settlement.Failed failed ? failed.reason().length() : 0);
+        return settlement.attribution().length() + settlement.onionLength();
     }
 }

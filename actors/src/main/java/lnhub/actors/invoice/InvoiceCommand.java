@@ -11,7 +11,7 @@ import lnhub.protocol.units.ShortChannelId;
 public sealed interface InvoiceCommand {
     /** Itself, if it comes again and again until it is answered: of such copies only one waits. */
     default Optional<InvoiceCommand> repeated() {
-        return Optional.of(this).filter(Receive.class::isInstance);
+        return Optional.of(this).filter(command -> command instanceof Receive || command instanceof Resolve);
     }
 
     record Add(StoredInvoice invoice, ActorRef<InvoiceAnswer> replyTo) implements InvoiceCommand {
@@ -68,6 +68,10 @@ public sealed interface InvoiceCommand {
         HtlcKey htlc() {
             return new HtlcKey(channel, delivery.htlcId());
         }
+    }
+
+    /** A channel's receipt for an HTLC. It is repeated until the answer, a {@code ForwardsStored}, has come. */
+    record Resolve(HtlcKey htlc, boolean collected) implements InvoiceCommand {
     }
 
     /** To itself: go on with what waited for a write. */

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import lnhub.actors.entity.Backlog;
@@ -31,6 +32,7 @@ import lnhub.actors.invoice.InvoiceCommand.Look;
 import lnhub.actors.invoice.InvoiceCommand.Lookup;
 import lnhub.actors.invoice.InvoiceCommand.Next;
 import lnhub.actors.invoice.InvoiceCommand.Receive;
+import lnhub.actors.invoice.InvoiceCommand.Resolve;
 import lnhub.actors.invoice.InvoiceCommand.Settle;
 import lnhub.actors.invoice.InvoiceCommand.Stop;
 import lnhub.actors.invoice.InvoiceCommand.Wake;
@@ -55,6 +57,9 @@ import lnhub.protocol.units.Bytes32;
  *
  * <p>Of a hold invoice the operator has the preimage. The HTLCs that pay it are recorded and get no answer until the
  * operator gives the preimage or cancels, or so few blocks are left that the entity cancels.
+ *
+ * <p>An HTLC that has the preimage can still be lost. The invoice is settled only when its channels have sent a
+ * receipt for each HTLC, and all were collected.
  */
 final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEvent, InvoiceState> {
     /** How often it is looked whether the rest of a payment has come; more often than idle invoices leave memory. */
@@ -66,6 +71,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
 
     private final ChannelGateway channels;
     private final InstantSource clock;
+    private final BooleanSupplier awaitsReceipts;
     private final InvoiceListing listing;
     private final Residence residence;
     private final TimerScheduler<InvoiceCommand> timers;
@@ -78,12 +84,13 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     private boolean sureOfOpen;
 
     private InvoiceEntity(Bytes32 paymentHash, ChannelGateway channels, InstantSource clock,
-            InvoiceRows rows, Residence residence, Consumer<InvoiceView> news,
+            BooleanSupplier awaitsReceipts, InvoiceRows rows, Residence residence, Consumer<InvoiceView> news,
             TimerScheduler<InvoiceCommand> timers,
             Backlog<InvoiceCommand, InvoiceEvent, InvoiceState> backlog) {
         super(PersistenceId.of("invoice", paymentHash.toHex()));
         this.channels = channels;
         this.clock = clock;
+        this.awaitsReceipts = awaitsReceipts;
         this.listing = new InvoiceListing(rows, news);
         this.residence = residence;
         this.timers = timers;
@@ -92,13 +99,16 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
         this.sinceMs = clock.millis();
     }
 
-    /** @param news told when an invoice is made and of each change of its status; never blocks */
+    /**
+     * @param awaitsReceipts whether the channels of all processes send them; else an HTLC counts as collected at once
+     * @param news told when an invoice is made and of each change of its status; never blocks
+     */
     static Behavior<InvoiceCommand> create(Bytes32 paymentHash, ChannelGateway channels, InstantSource clock,
-            InvoiceRows rows, Residence residence, Consumer<InvoiceView> news) {
+            BooleanSupplier awaitsReceipts, InvoiceRows rows, Residence residence, Consumer<InvoiceView> news) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers ->
                 Backlog.<InvoiceCommand, InvoiceEvent, InvoiceState>of(InvoiceCommand.class, context, new Next(),
-                        backlog -> new InvoiceEntity(paymentHash, channels, clock, rows, residence, news, timers,
-                                backlog))));
+                        backlog -> new InvoiceEntity(paymentHash, channels, clock, awaitsReceipts, rows, residence,
+                                news, timers, backlog))));
     }
 
     @Override
@@ -124,6 +134,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
             case Expire expire -> expire(state, expire.replyTo());
             case Receive receive -> receive(state, receive, Optional.empty());
             case InvoiceCommand.ReceiveUnstored it -> receive(state, it.receive(), Optional.of(it.invoice()));
+            case Resolve receipt -> resolve(state, receipt);
             case Settle order -> settle(state, order);
             case Cancel order -> cancel(state, order);
             case Look look -> look();
@@ -155,7 +166,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
             lookup.replyTo().tell(answer(state));
             boolean old = Math.abs(clock.millis() - sinceMs) >= READ_AGAIN_MS;
             boolean unsure = state.status() == InvoiceStatus.OPEN ? parts.isEmpty()
-                    : state.status() == InvoiceStatus.ACCEPTED && !toldOfHeld;
+                    : state.status() == InvoiceStatus.ACCEPTED && (!toldOfHeld || state.isReleased());
             if (state.invoice().isEmpty() && parts.isEmpty() || old && unsure) {
                 residence.leave().run();
             }
@@ -223,12 +234,55 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
             // It keeps its slot, and is delivered again. A refusal would be a record that costs its payer nothing.
             return Effect().none().thenRun(this::leaveIfUnknown);
         }
-        Bytes32 preimage = invoice.preimage().orElseThrow();
-        return Effect().persist(List.of(new InvoiceAdded(invoice), InvoiceSettled.of(receive, clock.millis())))
-                .thenRun(after -> {
-                    settle(after, receive.htlc(), new Settlement.Fulfilled(preimage));
-                    after.view().ifPresent(listing::tell);
-                });
+        HtlcHeld htlc = HtlcHeld.of(receive, clock.millis());
+        return release(List.of(new InvoiceAdded(invoice), htlc), List.of(htlc));
+    }
+
+    /** @param events after which the invoice has its preimage, and these HTLCs */
+    private EffectBuilder<InvoiceEvent, InvoiceState> release(List<InvoiceEvent> events, List<HtlcHeld> htlcs) {
+        List<InvoiceEvent> all = new ArrayList<>(events);
+        if (!awaitsReceipts.getAsBoolean()) {
+            long nowMs = clock.millis();
+            htlcs.forEach(htlc -> all.add(InvoiceSettled.of(htlc, nowMs)));
+        }
+        return Effect().persist(all).thenRun(after -> {
+            Settlement fulfilled = new Settlement.Fulfilled(after.invoice().orElseThrow().preimage().orElseThrow());
+            InvoiceView view = after.view().orElseThrow();
+            htlcs.forEach(htlc -> listing.list(view, () -> send(htlc.htlc(), fulfilled)));
+            listing.tell(view);
+        });
+    }
+
+    /** The channel forgets its receipt at the answer, so the operator's list must have the outcome before. */
+    private Effect<InvoiceEvent, InvoiceState> resolve(InvoiceState state, Resolve receipt) {
+        HtlcKey htlc = receipt.htlc();
+        Runnable acknowledge = () -> channels.send(htlc.channel(), new Command.ForwardsStored(List.of(htlc.htlcId())));
+        return outcome(state, receipt).thenRun(after -> {
+            after.view().ifPresentOrElse(view -> {
+                listing.list(view, acknowledge);
+                if (view.status() != InvoiceStatus.OPEN && !view.isPendingSettle()) {
+                    listing.tell(view);
+                }
+            }, acknowledge);
+            leaveIfUnknown(after);
+        });
+    }
+
+    private EffectBuilder<InvoiceEvent, InvoiceState> outcome(InvoiceState state, Resolve receipt) {
+        HtlcKey htlc = receipt.htlc();
+        if (state.isFinal(htlc) || state.refused().containsKey(htlc)) {
+            return Effect().none();
+        } else if (state.isReleasedTo(htlc)) {
+            long nowMs = clock.millis();
+            return Effect().persist(receipt.collected() ? InvoiceSettled.of(state.kept(htlc).orElseThrow(), nowMs)
+                    : new InvoiceEvent.HtlcLost(htlc, nowMs));
+        } else if (state.isHeld(htlc) && state.kept().size() == 1) {
+            return cancel(state);
+        } else if (parts.have(htlc)) {
+            return refuse(taken(), part -> unknown(part, part.blockHeight()));
+        }
+        // Its channel has ended, so no late delivery may count. If a former host has accepted it, this write fails.
+        return Effect().persist(new HtlcRefused(htlc, new FailureMessage.PermanentChannelFailure().encode()));
     }
 
     private Effect<InvoiceEvent, InvoiceState> await() {
@@ -259,18 +313,11 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
             return refuse(all, part -> unknown(part, blockHeight));
         }
         long nowMs = clock.millis();
-        if (invoice.preimage().isEmpty()) {
-            return Effect().persist(all.stream().<InvoiceEvent>map(part -> HtlcHeld.of(part, nowMs)).toList())
-                    .thenRun(this::tellOfHeld);
-        }
-        Settlement fulfilled = new Settlement.Fulfilled(invoice.preimage().get());
+        List<HtlcHeld> htlcs = all.stream().map(part -> HtlcHeld.of(part, nowMs)).toList();
         List<InvoiceEvent> events = new ArrayList<>(unstored ? List.of(new InvoiceAdded(invoice)) : List.of());
-        all.forEach(part -> events.add(InvoiceSettled.of(part, nowMs)));
-        return Effect().persist(events)
-                .thenRun(after -> {
-                    all.forEach(part -> settle(after, part.htlc(), fulfilled));
-                    after.view().ifPresent(listing::tell);
-                });
+        events.addAll(htlcs);
+        return invoice.preimage().isPresent() ? release(events, htlcs)
+                : Effect().persist(events).thenRun(this::tellOfHeld);
     }
 
     /** Recorded first: what was refused once must never count as a part again. */
@@ -320,18 +367,18 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
             return Effect().persist(new InvoiceAdded(state.invoice().get()))
                     .thenRun(same -> order.replyTo().tell(new InvoiceAnswer.Refused(same.view().orElseThrow())));
         }
+        if (state.isReleased() && state.status() == InvoiceStatus.ACCEPTED) {
+            return lookup(state, new Lookup(order.replyTo()));
+        }
         if (state.status() != InvoiceStatus.ACCEPTED || state.isTooShort(order.blockHeight())) {
             return decline(state, InvoiceStatus.SETTLED, order.replyTo());
         }
-        return Effect().persist(state.settledWith(order.preimage(), clock.millis())).thenRun(after -> {
-            order.replyTo().tell(answer(after));
-            after.kept().forEach(htlc -> settle(after, htlc.htlc(), new Settlement.Fulfilled(order.preimage())));
-            after.view().ifPresent(listing::tell);
-        });
+        return release(List.of(new InvoiceEvent.PreimageGiven(order.preimage())), state.kept())
+                .thenRun(after -> order.replyTo().tell(answer(after)));
     }
 
     private Effect<InvoiceEvent, InvoiceState> cancel(InvoiceState state, Cancel order) {
-        boolean open = state.status() == InvoiceStatus.OPEN || state.status() == InvoiceStatus.ACCEPTED;
+        boolean open = !state.isReleased() && state.status() != InvoiceStatus.CANCELED;
         return state.invoice().isPresent() && open
                 ? cancel(state).thenRun(after -> order.replyTo().tell(answer(after)))
                 : decline(state, InvoiceStatus.CANCELED, order.replyTo());
@@ -362,7 +409,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
     }
 
     private static Optional<Settlement> answeredBefore(InvoiceState state, HtlcKey htlc) {
-        if (state.settled().stream().anyMatch(settled -> settled.htlc().equals(htlc))) {
+        if (state.isReleasedTo(htlc)) {
             return state.invoice().flatMap(StoredInvoice::preimage).map(Settlement.Fulfilled::new);
         }
         return Optional.ofNullable(state.refused().get(htlc)).map(Settlement.Rejected::new);
@@ -380,13 +427,16 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
      * it never misses one after a crash.
      */
     private void settle(InvoiceState state, HtlcKey htlc, Settlement settlement) {
-        Command answer = new Command.Settle(htlc.htlcId(), settlement, Optional.empty());
         boolean givenBack = state.status() == InvoiceStatus.CANCELED && state.refused().containsKey(htlc);
         if (settlement.isFulfilled() || givenBack) {
-            listing.list(state.view().orElseThrow(), () -> channels.send(htlc.channel(), answer));
+            listing.list(state.view().orElseThrow(), () -> send(htlc, settlement));
         } else {
-            channels.send(htlc.channel(), answer);
+            send(htlc, settlement);
         }
+    }
+
+    private void send(HtlcKey htlc, Settlement settlement) {
+        channels.send(htlc.channel(), new Command.Settle(htlc.htlcId(), settlement, Optional.empty()));
     }
 
     private void leaveIfUnknown(InvoiceState state) {

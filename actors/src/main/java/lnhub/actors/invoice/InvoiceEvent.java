@@ -23,8 +23,8 @@ public sealed interface InvoiceEvent {
     }
 
     /**
-     * This HTLC pays a hold invoice, with the other parts that are recorded in the same write. It waits until the
-     * operator gives the preimage or cancels the invoice.
+     * This HTLC pays the invoice, with the other parts that are recorded in the same write, and no other ever. They get
+     * the preimage as soon as it is known: for a hold invoice when the operator gives it, unless that is cancelled.
      *
      * @param records what applications have put in for us, by type
      */
@@ -35,7 +35,11 @@ public sealed interface InvoiceEvent {
         }
     }
 
-    /** By the operator, for a hold invoice. In the same write are the HTLCs that get it. */
+    /** An HTLC was given the preimage and was not collected: it was dust at a close, or not claimed on chain. */
+    record HtlcLost(HtlcKey htlc, long atMs) implements InvoiceEvent {
+    }
+
+    /** By the operator, for a hold invoice. */
     record PreimageGiven(Bytes32 preimage) implements InvoiceEvent {
         /** Without the preimage. */
         @Override
@@ -53,16 +57,17 @@ public sealed interface InvoiceEvent {
     }
 
     /**
-     * This HTLC gets the preimage, with the other parts that are recorded in the same write, and no other ever.
+     * This HTLC was collected. Journals also have it for one that was only given the preimage, without a
+     * {@link HtlcHeld}: channels did not send receipts then.
      *
      * @param records what applications have put in for us, by type
      * @param arrival empty for those of before it was written down
      */
     record InvoiceSettled(HtlcKey htlc, long amountMsat, long atMs, Map<Long, Bytes> records,
             Optional<Arrival> arrival) implements InvoiceEvent {
-        static InvoiceSettled of(InvoiceCommand.Receive htlc, long nowMs) {
-            return new InvoiceSettled(htlc.htlc(), htlc.delivery().amountMsat(), nowMs,
-                    htlc.delivery().payload().custom(), Optional.of(htlc.arrival(nowMs)));
+        static InvoiceSettled of(HtlcHeld htlc, long nowMs) {
+            return new InvoiceSettled(htlc.htlc(), htlc.amountMsat(), nowMs, htlc.records(),
+                    Optional.of(htlc.arrival()));
         }
     }
 }

@@ -2,11 +2,13 @@ package lnhub.actors.invoice;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import lnhub.actors.invoice.InvoiceEvent.HtlcHeld;
+import lnhub.actors.invoice.InvoiceEvent.HtlcLost;
 import lnhub.actors.invoice.InvoiceEvent.HtlcRefused;
 import lnhub.actors.invoice.InvoiceEvent.InvoiceAdded;
 import lnhub.actors.invoice.InvoiceEvent.InvoiceCanceled;
@@ -14,22 +16,22 @@ import lnhub.actors.invoice.InvoiceEvent.InvoiceExpired;
 import lnhub.actors.invoice.InvoiceEvent.InvoiceSettled;
 import lnhub.actors.invoice.InvoiceEvent.PreimageGiven;
 import lnhub.protocol.units.Bytes;
-import lnhub.protocol.units.Bytes32;
 
 /**
  * An invoice so far.
  *
  * @param invoice empty: nobody has made one for this payment hash
  * @param refused the recorded refusals
- * @param held what has paid a hold invoice, whatever became of it since
- * @param settled with what it was paid: one HTLC, or the parts of one payment
+ * @param held what has paid it, whatever became of it since: one HTLC, or the parts of one payment
+ * @param settled those that were collected
+ * @param lost those that had the preimage and were not
  * @param canceledMs when it was, in milliseconds since the epoch
  * @param expired whether somebody was told that it is too old
  */
 public record InvoiceState(Optional<StoredInvoice> invoice, Map<HtlcKey, Bytes> refused, List<HtlcHeld> held,
-        List<InvoiceSettled> settled, Optional<Long> canceledMs, boolean expired) {
+        List<InvoiceSettled> settled, List<HtlcLost> lost, Optional<Long> canceledMs, boolean expired) {
     public static final InvoiceState UNKNOWN =
-            new InvoiceState(Optional.empty(), Map.of(), List.of(), List.of(), Optional.empty(), false);
+            new InvoiceState(Optional.empty(), Map.of(), List.of(), List.of(), List.of(), Optional.empty(), false);
 
     /** A payer who keeps failing cannot make the journal grow for ever: after so many the invoice is closed. */
     static final int MAX_REFUSED = 500;
@@ -40,20 +42,24 @@ public record InvoiceState(Optional<StoredInvoice> invoice, Map<HtlcKey, Bytes> 
             case HtlcRefused more -> {
                 Map<HtlcKey, Bytes> all = new LinkedHashMap<>(refused);
                 all.put(more.htlc(), more.failure());
-                yield new InvoiceState(invoice, Collections.unmodifiableMap(all), held, settled, canceledMs, expired);
+                yield new InvoiceState(invoice, Collections.unmodifiableMap(all), held, settled, lost, canceledMs,
+                        expired);
             }
-            case HtlcHeld more -> new InvoiceState(invoice, refused, and(held, more), settled, canceledMs, expired);
+            case HtlcHeld more ->
+                    new InvoiceState(invoice, refused, and(held, more), settled, lost, canceledMs, expired);
             case PreimageGiven given -> of(invoice.orElseThrow().with(given.preimage()));
             case InvoiceSettled paid ->
-                    new InvoiceState(invoice, refused, held, and(settled, paid), canceledMs, expired);
+                    new InvoiceState(invoice, refused, held, and(settled, paid), lost, canceledMs, expired);
+            case HtlcLost more ->
+                    new InvoiceState(invoice, refused, held, settled, and(lost, more), canceledMs, expired);
             case InvoiceCanceled end ->
-                    new InvoiceState(invoice, refused, held, settled, Optional.of(end.atMs()), expired);
-            case InvoiceExpired end -> new InvoiceState(invoice, refused, held, settled, canceledMs, true);
+                    new InvoiceState(invoice, refused, held, settled, lost, Optional.of(end.atMs()), expired);
+            case InvoiceExpired end -> new InvoiceState(invoice, refused, held, settled, lost, canceledMs, true);
         };
     }
 
     private InvoiceState of(StoredInvoice known) {
-        return new InvoiceState(Optional.of(known), refused, held, settled, canceledMs, expired);
+        return new InvoiceState(Optional.of(known), refused, held, settled, lost, canceledMs, expired);
     }
 
     private static <T> List<T> and(List<T> before, T more) {
@@ -63,13 +69,31 @@ public record InvoiceState(Optional<StoredInvoice> invoice, Map<HtlcKey, Bytes> 
     }
 
     InvoiceStatus status() {
-        if (!settled.isEmpty()) {
-            return InvoiceStatus.SETTLED;
+        if (isReleased()) {
+            // All that are settled or lost are among the kept ones, unless none was held.
+            return settled.size() + lost.size() < kept().size() ? InvoiceStatus.ACCEPTED
+                    : lost.isEmpty() ? InvoiceStatus.SETTLED : InvoiceStatus.CANCELED;
         }
         if (canceledMs.isPresent()) {
             return InvoiceStatus.CANCELED;
         }
         return held.isEmpty() ? InvoiceStatus.OPEN : InvoiceStatus.ACCEPTED;
+    }
+
+    /** Whether the preimage has left, or may have: nothing can be given back any more. */
+    boolean isReleased() {
+        return !settled.isEmpty() || !held.isEmpty() && invoice.flatMap(StoredInvoice::preimage).isPresent();
+    }
+
+    /** Whether this HTLC gets the preimage, as often as it is delivered. */
+    boolean isReleasedTo(HtlcKey htlc) {
+        return isReleased() && (kept(htlc).isPresent() || isFinal(htlc));
+    }
+
+    /** Whether it was collected or lost. */
+    boolean isFinal(HtlcKey htlc) {
+        return settled.stream().anyMatch(each -> each.htlc().equals(htlc))
+                || lost.stream().anyMatch(each -> each.htlc().equals(htlc));
     }
 
     boolean isClosed() {
@@ -81,8 +105,13 @@ public record InvoiceState(Optional<StoredInvoice> invoice, Map<HtlcKey, Bytes> 
         return held.stream().filter(each -> !refused.containsKey(each.htlc())).toList();
     }
 
+    Optional<HtlcHeld> kept(HtlcKey htlc) {
+        return kept().stream().filter(each -> each.htlc().equals(htlc)).findFirst();
+    }
+
+    /** Whether it waits for the operator. */
     boolean isHeld(HtlcKey htlc) {
-        return status() == InvoiceStatus.ACCEPTED && kept().stream().anyMatch(each -> each.htlc().equals(htlc));
+        return !isReleased() && kept(htlc).isPresent();
     }
 
     /** Whether too few blocks are left to claim all that is held on chain: its parts end together. */
@@ -90,31 +119,36 @@ public record InvoiceState(Optional<StoredInvoice> invoice, Map<HtlcKey, Bytes> 
         return kept().stream().anyMatch(htlc -> FinalNode.isTooShort(htlc.arrival().cltvExpiry(), blockHeight));
     }
 
-    /** What is recorded when the operator gives the preimage: all that is held gets it, and nothing else ever. */
-    List<InvoiceEvent> settledWith(Bytes32 preimage, long nowMs) {
-        List<InvoiceEvent> events = new ArrayList<>(List.of(new PreimageGiven(preimage)));
-        kept().forEach(htlc -> events.add(new InvoiceSettled(htlc.htlc(), htlc.amountMsat(), nowMs, htlc.records(),
-                Optional.of(htlc.arrival()))));
-        return events;
-    }
-
     public Optional<InvoiceView> view() {
         InvoiceStatus status = expired && status() == InvoiceStatus.OPEN ? InvoiceStatus.CANCELED : status();
-        long paidMsat = switch (status) {
-            case SETTLED -> settled.stream().mapToLong(InvoiceSettled::amountMsat).sum();
-            case ACCEPTED -> kept().stream().mapToLong(HtlcHeld::amountMsat).sum();
-            case OPEN, CANCELED -> 0;
-        };
-        boolean over = status == InvoiceStatus.SETTLED || status == InvoiceStatus.CANCELED;
+        List<PayingHtlc> htlcs = htlcs();
+        long paidMsat = htlcs.stream().filter(htlc -> htlc.status() != InvoiceStatus.CANCELED)
+                .mapToLong(PayingHtlc::amountMsat).sum();
+        Optional<Long> settledAtMs = status == InvoiceStatus.SETTLED ? Optional.of(settled.getLast().atMs())
+                : Optional.empty();
+        return invoice.map(known -> new InvoiceView(known, revision(status), status, paidMsat, settledAtMs, htlcs));
+    }
+
+    private int revision(InvoiceStatus status) {
+        int over = status == InvoiceStatus.SETTLED || status == InvoiceStatus.CANCELED ? 1 : 0;
+        if (held.isEmpty()) {
+            return 1 + over;
+        }
         // Each part that goes alone is a change, and all but the last may have before it was cancelled.
-        int revision = 1 + (held.isEmpty() ? 0 : 1 + held.size() - Math.max(1, kept().size())) + (over ? 1 : 0);
-        return invoice.map(known -> new InvoiceView(known, revision, status, paidMsat,
-                settled.stream().map(InvoiceSettled::atMs).findFirst(), htlcs()));
+        int gone = held.size() - Math.max(1, kept().size());
+        return 2 + gone + (isReleased() ? 1 + settled.size() + lost.size() : over);
     }
 
     private List<PayingHtlc> htlcs() {
-        List<HtlcHeld> shown = canceledMs.isPresent() ? held : kept();
-        return settled.isEmpty() ? shown.stream().map(htlc -> PayingHtlc.of(htlc, canceledMs)).toList()
-                : settled.stream().map(PayingHtlc::of).toList();
+        if (held.isEmpty()) {
+            return settled.stream().map(PayingHtlc::of).toList();
+        }
+        Map<HtlcKey, InvoiceSettled> collected = new HashMap<>();
+        settled.forEach(htlc -> collected.put(htlc.htlc(), htlc));
+        Map<HtlcKey, Long> lostMs = new HashMap<>();
+        lost.forEach(htlc -> lostMs.put(htlc.htlc(), htlc.atMs()));
+        return (canceledMs.isPresent() ? held : kept()).stream().map(htlc -> collected.containsKey(htlc.htlc())
+                ? PayingHtlc.of(collected.get(htlc.htlc()))
+                : PayingHtlc.of(htlc, canceledMs.or(() -> Optional.ofNullable(lostMs.get(htlc.htlc()))))).toList();
     }
 }

@@ -1,4 +1,7 @@
 package lnhub.actors.invoice;
 
-/** Where an invoice is. ACCEPTED: it is paid, and waits for the operator's preimage. An open one may be too old. */
+/**
+ * Where an invoice is, as in lnd 0.22. An open one may be too old. ACCEPTED: its HTLCs wait for the operator's
+ * preimage, or have it and are not final yet. CANCELED also where one of them was lost.
+ */
 public enum InvoiceStatus { OPEN, ACCEPTED, SETTLED, CANCELED }

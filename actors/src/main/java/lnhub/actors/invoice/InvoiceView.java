@@ -7,7 +7,7 @@ import java.util.Optional;
  * An invoice as its owner sees it.
  *
  * @param revision 1, and more with each change of its status, or of what is held
- * @param paidMsat what came; 0 while it is open, and when it was given back
+ * @param paidMsat what came, less what was given back or lost
  * @param settledAtMs milliseconds since the epoch
  * @param htlcs that pay it, or did before they were given back
  */
@@ -18,6 +18,17 @@ public record InvoiceView(StoredInvoice invoice, long revision, InvoiceStatus st
     public InvoiceView(StoredInvoice invoice, long revision, InvoiceStatus status, long paidMsat,
             Optional<Long> settledAtMs) {
         this(invoice, revision, status, paidMsat, settledAtMs, List.of());
+    }
+
+    /** Whether its HTLCs have the preimage, and not all of them are final. */
+    public boolean isPendingSettle() {
+        return status == InvoiceStatus.ACCEPTED && invoice.preimage().isPresent();
+    }
+
+    /** Whether some of its HTLCs were collected, while others are not final or were lost. */
+    public boolean isPartlyCollected() {
+        return status != InvoiceStatus.SETTLED
+                && htlcs.stream().anyMatch(htlc -> htlc.status() == InvoiceStatus.SETTLED);
     }
 
     /** One that nobody has to decide on. */

@@ -13,12 +13,14 @@ import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import lnhub.actors.cluster.PlacedById;
 import lnhub.actors.entity.ChannelGateway;
 import lnhub.actors.entity.OperatorList;
 import lnhub.actors.entity.Residence;
 import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Receipt;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -50,17 +52,19 @@ public final class Invoices {
      * @param channels gets the {@code Settle}s
      * @param list     of what was paid
      * @param news     told when an invoice is made and of each change of its state; never blocks
+     * @param awaitsReceipts whether the channels of all processes send them
      */
     public static Invoices start(ActorSystem<?> system, InvoiceIssuer issuer, ChannelGateway channels,
-            InstantSource clock, OperatorList<InvoiceView> list, Consumer<InvoiceView> news) {
+            InstantSource clock, OperatorList<InvoiceView> list, Consumer<InvoiceView> news,
+            BooleanSupplier awaitsReceipts) {
         ClusterSharding sharding = ClusterSharding.get(system);
         ClusterShardingSettings settings = ClusterShardingSettings.create(system);
         ActorRef<InvoiceTurns.Message> turns =
                 system.systemActorOf(Behaviors.setup(InvoiceTurns::new), "invoice-turns", Props.empty());
         InvoiceRows rows = new InvoiceRows(list);
         sharding.init(PlacedById.place(system, Entity.of(KEY, entity -> InvoiceTurns.inTurn(turns, read ->
-                        Behaviors.setup(context -> InvoiceEntity.create(paymentHash(entity), channels,
-                                clock, rows, residence(entity, context.getSelf(), sharding, read), news))))
+                        Behaviors.setup(context -> InvoiceEntity.create(paymentHash(entity), channels, clock,
+                                awaitsReceipts, rows, residence(entity, context.getSelf(), sharding, read), news))))
                 .withStopMessage(new InvoiceCommand.Stop())
                 .withSettings(settings.withPassivationStrategy(
                         settings.passivationStrategySettings().withIdleEntityPassivation(IDLE)))));
@@ -134,6 +138,12 @@ public final class Invoices {
             ShortChannelId name) {
         entity(delivery.paymentHash()).tell(new InvoiceCommand.ReceiveUnstored(invoice,
                 new InvoiceCommand.Receive(channel, delivery, blockHeight, tip, name)));
+    }
+
+    /** An HTLC for this node is final. Its channel repeats this until it gets a {@code ForwardsStored}. */
+    public void resolve(ChannelRef channel, Receipt receipt) {
+        entity(receipt.paymentHash())
+                .tell(new InvoiceCommand.Resolve(new HtlcKey(channel, receipt.htlcId()), receipt.collected()));
     }
 
     private static Bytes32 paymentHash(EntityContext<InvoiceCommand> entity) {

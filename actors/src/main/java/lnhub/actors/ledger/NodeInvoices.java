@@ -77,7 +77,7 @@ public record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Cloc
             case InvoiceAnswer.AlreadyExists exists -> throw new NodeApi.Refused(
                     NodeApi.Refused.Code.ALREADY_EXISTS, "invoice with payment hash already exists");
             case InvoiceAnswer.Refused refused -> certain(refused.view(), asked, invoices::expire).thenApply(view -> {
-                throw refusal(state(view, asked));
+                throw refusal(view.isPendingSettle() ? NodeApi.InvoiceState.SETTLED : state(view, asked));
             });
             case InvoiceAnswer.Unknown unknown -> throw new NodeApi.Refused(NodeApi.Refused.Code.NOT_FOUND, NONE);
         };

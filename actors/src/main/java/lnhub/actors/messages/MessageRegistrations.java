@@ -100,6 +100,7 @@ public final class MessageRegistrations {
         table.register(647, Command.ForwardsStored.class, 1);
         table.register(648, Command.Sign.class, 1);
         table.register(649, Command.PayDebts.class, 1);
+        table.register(1232, Command.FailDelayed.class, 1).since(3, Command.FailDelayed.class);
     }
 
     private static void splicing(KryoRegistry.Builder table) {

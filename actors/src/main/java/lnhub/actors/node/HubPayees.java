@@ -8,6 +8,7 @@ import lnhub.actors.invoice.Invoices;
 import lnhub.actors.offer.OfferInvoices;
 import lnhub.actors.payment.Payments;
 import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Receipt;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.units.Bytes;
@@ -26,6 +27,11 @@ record HubPayees(Invoices invoices, OfferInvoices ofOffers, Payments payments, C
         ofOffers.of(delivery).ifPresentOrElse(found -> found.thenAccept(invoice ->
                         invoices.receive(invoice, channel, delivery, chain.likelyHeight(), chain.height(), name)),
                 () -> invoices.receive(channel, delivery, chain.likelyHeight(), chain.height(), name));
+    }
+
+    @Override
+    public void resolve(ChannelRef channel, Receipt receipt) {
+        invoices.resolve(channel, receipt);
     }
 
     @Override

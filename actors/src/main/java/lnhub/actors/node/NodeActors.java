@@ -38,6 +38,7 @@ import lnhub.actors.backup.SavedSplices;
 import lnhub.actors.books.BookCalls;
 import lnhub.actors.books.BookUpkeep;
 import lnhub.actors.books.Bookkeeper;
+import lnhub.actors.books.PartlyCollectedInvoices;
 import lnhub.actors.books.PaymentBookings;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
@@ -136,6 +137,7 @@ import lnhub.actors.wakeup.WakeUpCalls;
 import lnhub.actors.wallet.FeeReserveRule;
 import lnhub.actors.wallet.WalletShare;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
+import lnhub.persistence.kryo.Capability;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.persistence.tables.BookChannels;
@@ -266,7 +268,10 @@ public final class NodeActors {
         this.offerInvoices = new OfferInvoices(seed.secret("invoices of offers on " + settings.chainHash()), issuer,
                 () -> AkkaKryoSerializer.registry(system).clusterVersion().allows(2), ownOffers);
         this.invoices = Invoices.start(system, issuer,
-                this::tell, settings.clock(), ledger.invoiced(), view -> feeds.tell(view, ledger.invoiced()));
+                this::tell, settings.clock(), new PartlyCollectedInvoices(ledger.invoiced(),
+                        new PaymentBookings(outside.database(), codec), tables.blocking()),
+                view -> feeds.tell(view, ledger.invoiced()),
+                () -> AkkaKryoSerializer.registry(system).clusterVersion().allows(Capability.INVOICE_RECEIPTS));
         this.experience = LearnedPairs.open(outside.database(), system.dispatchers().lookup(ASKING), settings.clock());
         Set<ChannelRef> open = tables.open();
         this.payments = Payments.start(system, new PaymentPorts(nodeId, routeFinder(open), this::tell, secrets,

@@ -14,6 +14,7 @@ import lnhub.actors.invoice.InvoiceView;
 import lnhub.actors.invoice.PayingHtlc;
 import lnhub.actors.invoice.StoredInvoice;
 import lnhub.actors.offer.IssuerReply;
+import lnhub.persistence.kryo.Capability;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.blinding.BlindedTail;
 import lnhub.protocol.blinding.PaymentPath;
@@ -32,6 +33,8 @@ import lnhub.protocol.units.ShortChannelId;
  * has no number.
  */
 public final class PaymentRegistrations {
+
+    private static final int RECEIPTS = Capability.INVOICE_RECEIPTS.clusterVersion();
     private record LimitsV1(long maxFeeMsat, int maxCltvExpiryDelta, long timeoutMs,
             List<ShortChannelId> outgoingChannels) {
         PaymentOrder.Limits now() {
@@ -124,6 +127,7 @@ public final class PaymentRegistrations {
         table.register(506, InvoiceEvent.PreimageGiven.class, 1);
         table.register(507, InvoiceEvent.InvoiceCanceled.class, 1);
         table.register(930, InvoiceEvent.InvoiceExpired.class, 1);
+        table.register(1233, InvoiceEvent.HtlcLost.class, 1).since(RECEIPTS, InvoiceEvent.HtlcLost.class);
         table.register(830, Arrival.class, 1);
         table.register(831, PayingHtlc.class, 1);
     }
@@ -145,6 +149,7 @@ public final class PaymentRegistrations {
         table.register(522, InvoiceCommand.Cancel.class, 1);
         table.register(523, InvoiceCommand.ReceiveUnstored.class, 1);
         table.register(931, InvoiceCommand.Expire.class, 1);
+        table.register(1234, InvoiceCommand.Resolve.class, 1).since(RECEIPTS, InvoiceCommand.Resolve.class);
     }
 
     private static void payments(KryoRegistry.Builder table) {

@@ -61,6 +61,10 @@ final class InvoiceStream {
         if (over || told.filter(before -> before.compareTo(invoice.state()) >= 0).isPresent()) {
             return;
         }
+        // As lnd: clients take a change to ACCEPTED for a payment that waits for their preimage.
+        if (told.isPresent() && invoice.state() == InvoiceState.ACCEPTED && invoice.preimage().isPresent()) {
+            return;
+        }
         told = Optional.of(invoice.state());
         updates.next(invoice);
         if (invoice.state() == InvoiceState.SETTLED || invoice.state() == InvoiceState.CANCELED) {

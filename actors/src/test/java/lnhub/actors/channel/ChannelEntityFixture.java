@@ -45,6 +45,7 @@ import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Receipt;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.Relay.Choice;
 import lnhub.protocol.channel.commitment.Htlc;
@@ -241,6 +242,10 @@ public abstract class ChannelEntityFixture {
 
     private ChannelServices services() {
         Payees nobody = new Payees() {
+            @Override
+            public void resolve(ChannelRef channel, Receipt receipt) {
+            }
+
             @Override
             public void deliver(ChannelRef from, Effect.Deliver delivery) {
             }

@@ -27,11 +27,11 @@ import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.LongOutcomes;
 import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.crypto.Signature;
-import lnhub.protocol.onion.FailureOnion;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Tag;
@@ -101,7 +101,7 @@ class LongRecordsBehindASnapshotTest extends ChannelEntityFixture {
         List<Long> ids = LongStream.range(round * SLOTS, (round + 1) * SLOTS).boxed().toList();
         List<Update> adds = ids.stream().<Update>map(id -> new Update.Add(id, 1_000, TestStates.bytes32(1), 800,
                 Bytes.wrap(new byte[1_366]), Optional.empty(), Optional.empty(), 0)).toList();
-        Settlement failed = new Settlement.Failed(Bytes.wrap(new byte[FailureOnion.MAX_SIZE]));
+        Settlement failed = new Settlement.Failed(Bytes.wrap(new byte[LongOutcomes.USUAL_SIZE]));
         List<Update> fails = ids.stream().<Update>map(id -> new Update.Remove(id, failed)).toList();
         Signature any = Signature.wrap(new byte[64]);
         return List.of(new Event.CommitmentReceived(adds, any, List.of(), 0),

@@ -107,10 +107,12 @@ class HoldInvoiceTest extends InvoiceHarness {
         deliver(2, 1_000);
         gone(2, 1_000);
         assertAnswered(false, 2);
-        InvoiceView settled = ((InvoiceAnswer.Found) settle(HEIGHT)).view();
+        settle(HEIGHT);
+        assertAnswered(true, 1);
+        resolve(channel(1), 7, true);
+        InvoiceView settled = view();
         assertThat(settled.status()).isEqualTo(InvoiceStatus.SETTLED);
         assertThat(settled.paidMsat()).isEqualTo(AMOUNT - 1_000);
-        assertAnswered(true, 1);
     }
 
     @Test
@@ -146,10 +148,12 @@ class HoldInvoiceTest extends InvoiceHarness {
         assertThat(channels.isQuiet()).isTrue();
         assertThat(settle(HEIGHT)).isInstanceOf(InvoiceAnswer.Found.class);
         assertAnswered(true, 1, 2);
+        resolve(channel(1), 7, true);
+        resolve(channel(2), 7, true);
         assertThat(paid()).contains(AMOUNT);
         assertThat(news).extracting(InvoiceView::status).containsExactly(InvoiceStatus.OPEN, InvoiceStatus.ACCEPTED,
-                InvoiceStatus.ACCEPTED, InvoiceStatus.SETTLED);
-        assertThat(news).extracting(InvoiceView::revision).containsExactly(1L, 2L, 2L, 3L);
+                InvoiceStatus.ACCEPTED, InvoiceStatus.ACCEPTED, InvoiceStatus.SETTLED);
+        assertThat(news).extracting(InvoiceView::revision).containsExactly(1L, 2L, 2L, 3L, 5L);
     }
 
     private List<PayingHtlc> htlcs() {
@@ -178,7 +182,7 @@ class HoldInvoiceTest extends InvoiceHarness {
         add();
         deliver(1, AMOUNT);
         assertThat(htlcs()).singleElement().satisfies(htlc -> {
-            assertThat(htlc.status()).isEqualTo(InvoiceStatus.SETTLED);
+            assertThat(htlc.status()).as("until its receipt").isEqualTo(InvoiceStatus.ACCEPTED);
             assertThat(htlc.arrival().orElseThrow().blockHeight()).isEqualTo(HEIGHT);
         });
     }
@@ -189,6 +193,7 @@ class HoldInvoiceTest extends InvoiceHarness {
         deliver(1, AMOUNT);
         channels.deaf(true);
         assertThat(settle(HEIGHT)).isInstanceOf(InvoiceAnswer.Found.class);
+        entity.tell(new InvoiceCommand.Resolve(new HtlcKey(channel(1), 7), true));
         assertThat(status()).isEqualTo(InvoiceStatus.SETTLED);
         crash();
         assertRefused(cancel(), InvoiceStatus.SETTLED);

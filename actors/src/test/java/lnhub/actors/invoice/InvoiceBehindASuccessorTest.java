@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 class InvoiceBehindASuccessorTest extends InvoiceHarness {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final long MINUTE_MS = 60_000;
+    private static final String PENDING_SETTLE = "PENDING_SETTLE";
 
     @Test
     void aPreimageThatTheFormerHostHasTakenIsGivenToThePayment() {
@@ -29,7 +30,7 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
 
         settleAt(former);
 
-        assertThat(deliverAgain()).isEqualTo(InvoiceStatus.SETTLED);
+        assertThat(deliverAgain()).isEqualTo(PENDING_SETTLE);
         assertThat(((Command.Settle) channels.next().command()).settlement().isFulfilled()).isTrue();
     }
 
@@ -38,7 +39,7 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
         settleAt(holding());
         entity = spawn();
 
-        assertThat(deliverAgain()).isEqualTo(InvoiceStatus.SETTLED);
+        assertThat(deliverAgain()).isEqualTo(PENDING_SETTLE);
     }
 
     @Test
@@ -46,7 +47,7 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
         add();
         ActorRef<InvoiceCommand> former = entity;
         entity = spawn();
-        assertThat(poll()).isEqualTo(InvoiceStatus.OPEN);
+        assertThat(poll()).isEqualTo("OPEN");
 
         former.tell(new InvoiceCommand.Receive(CHANNEL, delivery(invoice, 7, AMOUNT), HEIGHT));
         assertThat(((Command.Settle) channels.next().command()).settlement().isFulfilled()).isTrue();
@@ -55,7 +56,26 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
             clock.advance(MINUTE_MS);
             poll();
         }
-        assertThat(poll()).isEqualTo(InvoiceStatus.SETTLED);
+        assertThat(poll()).isEqualTo(PENDING_SETTLE);
+    }
+
+    /** The channel would forget its receipt, and the invoice would never be settled. */
+    @Test
+    void aReceiptForWhatTheFormerHostHasTakenIsNotAcknowledgedUnread() {
+        add();
+        ActorRef<InvoiceCommand> former = entity;
+        entity = spawn();
+        assertThat(status()).isEqualTo("OPEN");
+        former.tell(new InvoiceCommand.Receive(CHANNEL, delivery(invoice, 7, AMOUNT), HEIGHT));
+        channels.next();
+
+        entity.tell(new InvoiceCommand.Resolve(new HtlcKey(CHANNEL, 7), true));
+        answers.expectTerminated(entity, SOON);
+        assertThat(channels.isQuiet()).isTrue();
+
+        entity = spawn();
+        resolve(CHANNEL, 7, true);
+        assertThat(status()).isEqualTo("SETTLED");
     }
 
     /** The channel has its answer and delivers no more, so the successor has no reason to write. */
@@ -63,7 +83,7 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
     void alsoOfAHeldOneThatTheFormerHostHasSettled() {
         ActorRef<InvoiceCommand> former = holding();
         entity = spawn();
-        assertThat(poll()).isEqualTo(InvoiceStatus.ACCEPTED);
+        assertThat(poll()).isEqualTo("ACCEPTED");
 
         settleAt(former);
         assertThat(((Command.Settle) channels.next().command()).settlement().isFulfilled()).isTrue();
@@ -72,7 +92,7 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
             clock.advance(MINUTE_MS);
             poll();
         }
-        assertThat(poll()).isEqualTo(InvoiceStatus.SETTLED);
+        assertThat(poll()).isEqualTo(PENDING_SETTLE);
     }
 
     /** The shop has heard of the payment from the former host, and would take "still open" for final. */
@@ -82,9 +102,9 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
         ActorRef<InvoiceCommand> former = entity;
         ActorRef<InvoiceCommand> successor = spawn();
         entity = successor;
-        assertThat(status()).isEqualTo(InvoiceStatus.OPEN);
+        assertThat(status()).isEqualTo("OPEN");
         entity = former;
-        assertThat(deliverAgain()).isEqualTo(InvoiceStatus.ACCEPTED);
+        assertThat(deliverAgain()).isEqualTo("ACCEPTED");
 
         assertThat(answerToSettle(successor)).isNotInstanceOf(InvoiceAnswer.Refused.class);
 
@@ -99,17 +119,17 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
         ActorRef<InvoiceCommand> former = entity;
         clock.advance(invoice.expirySeconds() * 1000 - 1000);
         entity = spawn();
-        assertThat(status()).isEqualTo(InvoiceStatus.OPEN);
+        assertThat(status()).isEqualTo("OPEN");
         former.tell(new InvoiceCommand.Receive(CHANNEL, delivery(invoice, 7, AMOUNT), HEIGHT));
         assertThat(((Command.Settle) channels.next().command()).settlement().isFulfilled()).isTrue();
         clock.advance(2000);
 
         if (answerOf(entity, InvoiceCommand.Expire::new) instanceof InvoiceAnswer.Found found) {
-            assertThat(found.view().status()).isEqualTo(InvoiceStatus.SETTLED);
+            assertThat(state(found.view())).isEqualTo(PENDING_SETTLE);
         }
 
         entity = spawn();
-        assertThat(status()).isEqualTo(InvoiceStatus.SETTLED);
+        assertThat(status()).isEqualTo(PENDING_SETTLE);
     }
 
     @Test
@@ -117,7 +137,7 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
         add();
         clock.advance(invoice.expirySeconds() * 1000);
         for (int minute = 0; minute < 5; minute++) {
-            assertThat(poll()).isEqualTo(minute == 0 ? InvoiceStatus.OPEN : InvoiceStatus.CANCELED);
+            assertThat(poll()).isEqualTo(minute == 0 ? "OPEN" : "CANCELED");
             crash();
             assertThat(answerOf(entity, InvoiceCommand.Expire::new)).isInstanceOf(InvoiceAnswer.Found.class);
             clock.advance(MINUTE_MS);
@@ -150,11 +170,11 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
 
     private ActorRef<InvoiceCommand> holding() {
         addHoldInvoice();
-        assertThat(deliverAgain()).isEqualTo(InvoiceStatus.ACCEPTED);
+        assertThat(deliverAgain()).isEqualTo("ACCEPTED");
         return entity;
     }
 
-    private InvoiceStatus deliverAgain() {
+    private String deliverAgain() {
         entity.tell(new InvoiceCommand.Receive(CHANNEL, delivery(invoice, 7, AMOUNT), HEIGHT));
         return status();
     }
@@ -186,9 +206,9 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
     }
 
     /** With the shard, which ends an entity that asks for it. The second answer comes after that. */
-    private InvoiceStatus poll() {
+    private String poll() {
         status();
-        InvoiceStatus status = status();
+        String status = status();
         if (passivations.get() > 0) {
             crash();
             passivations.set(0);
@@ -196,8 +216,12 @@ class InvoiceBehindASuccessorTest extends InvoiceHarness {
         return status;
     }
 
-    private InvoiceStatus status() {
+    private String status() {
         entity.tell(new InvoiceCommand.Lookup(answers.ref()));
-        return ((InvoiceAnswer.Found) answers.receiveMessage(SOON)).view().status();
+        return state(((InvoiceAnswer.Found) answers.receiveMessage(SOON)).view());
+    }
+
+    private static String state(InvoiceView view) {
+        return view.isPendingSettle() ? PENDING_SETTLE : view.status().name();
     }
 }

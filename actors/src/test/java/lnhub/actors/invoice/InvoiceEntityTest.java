@@ -52,8 +52,8 @@ class InvoiceEntityTest extends InvoiceHarness {
                 ? CompletableFuture.completedFuture(listed.add(view))
                 : CompletableFuture.failedFuture(new SQLException("away"));
         kit.stop(entity, Duration.ofSeconds(10));
-        entity = kit.spawn(InvoiceEntity.create(invoice.paymentHash(), channels, clock, new InvoiceRows(list),
-                new Residence(() -> { }, () -> { }, () -> { }), news::add));
+        entity = kit.spawn(InvoiceEntity.create(invoice.paymentHash(), channels, clock, () -> true,
+                new InvoiceRows(list), new Residence(() -> { }, () -> { }, () -> { }), news::add));
         add();
         assertThat(receive(CHANNEL, delivery(invoice, 7, AMOUNT)).isFulfilled()).isTrue();
         answers.awaitAssert(Duration.ofSeconds(30), () -> assertThat(listed).isNotEmpty());

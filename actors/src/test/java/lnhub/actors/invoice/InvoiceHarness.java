@@ -46,6 +46,7 @@ abstract class InvoiceHarness {
     StoredInvoice invoice;
     Bytes32 preimage;
     InvoiceRows rows;
+    volatile boolean awaitsReceipts;
     ActorRef<InvoiceCommand> entity;
 
     @AfterAll
@@ -61,6 +62,7 @@ abstract class InvoiceHarness {
         passivations = new AtomicInteger();
         news = new CopyOnWriteArrayList<>();
         rows = new InvoiceRows(Fixtures.unlisted());
+        awaitsReceipts = true;
         invoice = issue(AMOUNT);
         preimage = invoice.preimage().orElseThrow();
         entity = spawn();
@@ -72,7 +74,7 @@ abstract class InvoiceHarness {
     }
 
     ActorRef<InvoiceCommand> spawn() {
-        return kit.spawn(InvoiceEntity.create(invoice.paymentHash(), channels, clock,
+        return kit.spawn(InvoiceEntity.create(invoice.paymentHash(), channels, clock, () -> awaitsReceipts,
                 rows, new Residence(() -> { }, passivations::incrementAndGet, () -> { }), news::add));
     }
 
@@ -126,9 +128,21 @@ abstract class InvoiceHarness {
                 p.keysendPreimage());
     }
 
-    Optional<Long> paid() {
+    /** A channel's receipt, which is acknowledged. */
+    void resolve(ChannelRef channel, long htlcId, boolean collected) {
+        entity.tell(new InvoiceCommand.Resolve(new HtlcKey(channel, htlcId), collected));
+        assertThat(channels.next())
+                .isEqualTo(new Fixtures.Channels.Sent(channel, new Command.ForwardsStored(List.of(htlcId))));
+    }
+
+    InvoiceView view() {
         entity.tell(new InvoiceCommand.Lookup(answers.ref()));
-        InvoiceView view = ((InvoiceAnswer.Found) answers.receiveMessage()).view();
-        return view.settledAtMs().map(at -> view.paidMsat());
+        return ((InvoiceAnswer.Found) answers.receiveMessage()).view();
+    }
+
+    /** What has got the preimage. */
+    Optional<Long> paid() {
+        return Optional.of(view()).filter(view -> view.isPendingSettle() || view.status() == InvoiceStatus.SETTLED)
+                .map(InvoiceView::paidMsat);
     }
 }

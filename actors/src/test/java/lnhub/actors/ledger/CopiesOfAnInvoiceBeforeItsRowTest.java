@@ -123,7 +123,8 @@ class CopiesOfAnInvoiceBeforeItsRowTest {
     private Invoices invoices(OperatorList<InvoiceView> into, Consumer<InvoiceView> news) {
         return Invoices.start(system, new InvoiceIssuer(InvoiceNetwork.REGTEST,
                 new LocalNodeSigner(PrivateKey.wrap(TestStates.bytes32(1).toArray())),
-                SecretSource.of(new SecureRandom())), (channel, answer) -> { }, Clock.systemUTC(), into, news);
+                SecretSource.of(new SecureRandom())), (channel, answer) -> { }, Clock.systemUTC(), into, news,
+                () -> true);
     }
 
     private void pay(int deliveries, OperatorList<InvoiceView> into, Consumer<InvoiceView> news) throws Exception {
@@ -135,7 +136,7 @@ class CopiesOfAnInvoiceBeforeItsRowTest {
             }
             // Answered behind them.
             assertThat(view(invoices.lookup(invoice.paymentHash()).toCompletableFuture().get()).status())
-                    .isEqualTo(InvoiceStatus.SETTLED);
+                    .isEqualTo(InvoiceStatus.ACCEPTED);
         }
     }
 

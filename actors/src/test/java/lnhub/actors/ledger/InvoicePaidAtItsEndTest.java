@@ -86,7 +86,8 @@ class InvoicePaidAtItsEndTest {
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
         invoices = Invoices.start(kit.system(), new InvoiceIssuer(InvoiceNetwork.REGTEST,
                 new LocalNodeSigner(PrivateKey.wrap(TestStates.bytes32(1).toArray())),
-                SecretSource.of(new SecureRandom())), (channel, answer) -> { }, time, ledger.invoiced(), news -> { });
+                SecretSource.of(new SecureRandom())), (channel, answer) -> { }, time, ledger.invoiced(), news -> { },
+                () -> true);
     }
 
     @AfterEach
@@ -110,7 +111,7 @@ class InvoicePaidAtItsEndTest {
         CompletionStage<NodeApi.Invoice> shown = api(clock).lookup(invoice.paymentHash());
         Runnable question = questions.poll(60, TimeUnit.SECONDS);
 
-        assertThat(pay(invoice)).isEqualTo(InvoiceStatus.SETTLED);
+        assertThat(pay(invoice)).isEqualTo(InvoiceStatus.ACCEPTED);
         seconds.addAndGet(late);
         question.run();
 
@@ -130,7 +131,7 @@ class InvoicePaidAtItsEndTest {
         StoredInvoice invoice = inItsLastSecond();
         Clock ahead = Clock.offset(clock, Duration.ofSeconds(1));
         InvoiceState shown = answered(api(ahead).lookup(invoice.paymentHash()));
-        assertThat(List.of(shown, pay(invoice))).isNotEqualTo(List.of(InvoiceState.CANCELED, InvoiceStatus.SETTLED));
+        assertThat(List.of(shown, pay(invoice))).isNotEqualTo(List.of(InvoiceState.CANCELED, InvoiceStatus.ACCEPTED));
     }
 
     @Test
@@ -146,7 +147,7 @@ class InvoicePaidAtItsEndTest {
     void oneThatIsPaidIsNotListedAsCancelledByAnotherProcess() throws Exception {
         StoredInvoice invoice = inItsLastSecond();
         assertThat(answered(api(clock).lookup(invoice.paymentHash()))).isEqualTo(InvoiceState.OPEN);
-        assertThat(pay(invoice)).isEqualTo(InvoiceStatus.SETTLED);
+        assertThat(pay(invoice)).isEqualTo(InvoiceStatus.ACCEPTED);
         seconds.incrementAndGet();
 
         NodeLedger other = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), Runnable::run, clock,

@@ -101,7 +101,7 @@ class PaidInvoiceWithoutItsRowTest {
         invoices = Invoices.start(kit.system(), new InvoiceIssuer(InvoiceNetwork.REGTEST,
                 new LocalNodeSigner(PrivateKey.wrap(TestStates.bytes32(1).toArray())),
                 SecretSource.of(new SecureRandom())),
-                (channel, answer) -> answered.complete(answer), Clock.systemUTC(), list, news -> { });
+                (channel, answer) -> answered.complete(answer), Clock.systemUTC(), list, news -> { }, () -> true);
     }
 
     private void deliver() {

@@ -51,7 +51,7 @@ class DeliveriesThatPileUpTest {
     void start() throws Exception {
         system = TestClusters.ofOne();
         invoices = Invoices.start(system, Fixtures.issuer(), (channel, answer) -> { }, new Fixtures.Clock(),
-                Fixtures.unlisted(), news -> { });
+                Fixtures.unlisted(), news -> { }, () -> true);
         invoices.hold(KNOWN, Fixtures.wanted(1_000, Fixtures.bytes(1))).toCompletableFuture().get();
     }
 

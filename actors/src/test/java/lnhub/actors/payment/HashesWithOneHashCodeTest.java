@@ -61,7 +61,7 @@ class HashesWithOneHashCodeTest {
         ActorSystem<Void> system = TestClusters.ofOne();
         try {
             Invoices invoices = Invoices.start(system, Fixtures.issuer(), (channel, answer) -> { },
-                    new Fixtures.Clock(), Fixtures.unlisted(), news -> { });
+                    new Fixtures.Clock(), Fixtures.unlisted(), news -> { }, () -> true);
             invoices.hold(KNOWN, Fixtures.wanted(1_000, Fixtures.bytes(1))).toCompletableFuture().get();
             othersAreRead(system);
             long fastest = Long.MAX_VALUE;

@@ -96,7 +96,7 @@ class SettlementTest {
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
         invoices = Invoices.start(system, new InvoiceIssuer(
                 InvoiceNetwork.REGTEST, new LocalNodeSigner(TestRoute.destinationKey()), Fixtures.secrets()),
-                channel, clock, Fixtures.unlisted(), news -> { });
+                channel, clock, Fixtures.unlisted(), news -> { }, () -> true);
         PaymentPorts.Settings settings = new PaymentPorts.Settings(5, Duration.ofMillis(300),
                 Duration.ofMillis(500));
         payments = Payments.start(system, new PaymentPorts(Fixtures.NODE_KEY.publicKey(), this::route, channel,

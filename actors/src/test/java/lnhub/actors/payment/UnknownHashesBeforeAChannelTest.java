@@ -45,7 +45,7 @@ class UnknownHashesBeforeAChannelTest {
     void start() throws Exception {
         system = TestClusters.ofOne();
         invoices = Invoices.start(system, Fixtures.issuer(), (channel, answer) -> answered.incrementAndGet(),
-                new Fixtures.Clock(), Fixtures.unlisted(), news -> { });
+                new Fixtures.Clock(), Fixtures.unlisted(), news -> { }, () -> true);
         invoices.hold(KNOWN, Fixtures.wanted(1_000, Fixtures.bytes(1))).toCompletableFuture().get();
     }
 

@@ -13,6 +13,7 @@ import lnhub.actors.api.NodeApi.Refused.Code;
 import lnhub.actors.api.NodeApi.Subscription;
 import lnhub.actors.api.NodeNews.BestBlock;
 import lnhub.actors.api.NodeNews.ChannelEvent;
+import lnhub.actors.invoice.InvoiceStatus;
 import lnhub.actors.invoice.InvoiceView;
 import lnhub.actors.invoice.ListedInvoice;
 import lnhub.actors.invoice.StoredInvoice;
@@ -109,6 +110,26 @@ class NewsTest extends HubFixture {
         hub.api.news().invoice(TestStates.HASH, late);
         late.expect(invoice(InvoiceState.SETTLED), RecordedUpdates.END);
         assertThat(List.of(updates.isQuiet(), late.isQuiet())).containsOnly(true);
+    }
+
+    @Test
+    void thatItsPreimageHasLeftIsToldOnlyToWhoBeginsToFollowThen() throws Exception {
+        StoredInvoice stored = new StoredInvoice(TestStates.HASH, Optional.of(TestStates.PREIMAGE),
+                TestStates.PREIMAGE, OptionalLong.of(1_000), 0, 3_600, 18, "", "");
+        hub.payments.invoices.put(TestStates.HASH, invoice(InvoiceState.OPEN));
+        RecordedUpdates<Invoice> early = new RecordedUpdates<>();
+        hub.api.news().invoice(TestStates.HASH, early);
+        early.expect(invoice(InvoiceState.OPEN));
+        hub.payments.invoices.put(TestStates.HASH, invoice(InvoiceState.ACCEPTED));
+        RecordedUpdates<Invoice> late = new RecordedUpdates<>();
+        hub.api.news().invoice(TestStates.HASH, late);
+        late.expect(invoice(InvoiceState.ACCEPTED));
+
+        for (InvoiceStatus status : List.of(InvoiceStatus.ACCEPTED, InvoiceStatus.SETTLED)) {
+            hub.feeds.invoices().tell(new ListedInvoice(new InvoiceView(stored, 3, status, 1_000, Optional.empty()),
+                    1, 0));
+        }
+        assertThat(early.next(Invoice.class).state()).isEqualTo(InvoiceState.SETTLED);
     }
 
     /** The news is late, or this process's clock is ahead. Cancelled is final: only the invoice's host can say so. */

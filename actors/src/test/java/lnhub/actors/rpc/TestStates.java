@@ -7,6 +7,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.LongOutcomes;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.ChannelSigner;
@@ -22,7 +23,6 @@ import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
-import lnhub.protocol.onion.FailureOnion;
 import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.signer.NodeKeys;
 import lnhub.protocol.signer.NodeSigner;
@@ -200,7 +200,7 @@ public final class TestStates {
     /** The peer has failed at length as many HTLCs as one other peer may send it, and has offered all that it may. */
     public static List<Event> longReasons() {
         Bytes onion = Bytes.wrap(new byte[1_366]);
-        Settlement failed = new Settlement.Failed(Bytes.wrap(new byte[FailureOnion.MAX_SIZE]));
+        Settlement failed = new Settlement.Failed(Bytes.wrap(new byte[LongOutcomes.USUAL_SIZE]));
         Update[] ours = LongStream.range(0, 386).mapToObj(id -> new Update.Add(id, 1_000, HASH, 700, onion,
                 Optional.of(new Origin.Forwarded(ref(9), id)))).toArray(Update[]::new);
         Update[] peers = Stream.concat(LongStream.range(0, 386).mapToObj(id -> new Update.Remove(id, failed)),

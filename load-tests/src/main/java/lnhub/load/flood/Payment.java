@@ -58,7 +58,7 @@ record Payment(Kind kind, SyntheticPeer payer, List<SyntheticChannel> over, Synt
     }
 
     Outcome outcome(Settlement settlement) {
-        if (settlement instanceof Settlement.Fulfilled(Bytes32 shown, _)) {
+        if (settlement instanceof Settlement.Fulfilled(Bytes32 shown, _, _)) {
             return kind == Kind.PAID && Hashes.sha256(shown.unsafeArray()).equals(hash) ? Outcome.SETTLED
                     : Outcome.WRONG;
         }

@@ -12,6 +12,10 @@ public enum Capability {
     LATER_BACKUPS(3),
     /** Root key 0 has a generation, which a process of the previous release would ignore. */
     MACAROON_ROTATION(3),
+    /** Channels tell invoices which HTLCs were collected, and invoices are settled only then. */
+    INVOICE_RECEIPTS(3),
+    /** Relaying a fulfillment_payload, and failures above 4,096 bytes. */
+    LONG_OUTCOMES(3),
     ;
 
     private final int clusterVersion;

@@ -242,6 +242,22 @@ final class FormerChannels {
     record FulfilledV1(Bytes32 preimage) {
     }
 
+    /** Before fulfillment_payload. */
+    record FulfilledV2(Bytes32 preimage, Bytes attribution) {
+    }
+
+    /** Before receipts. */
+    record DebtsV2(Map<Origin, Settlement> upstream, Map<ChannelRef, AnsweredOffers> answered,
+            Map<Long, ForwardRecord> history, RevokedQueue revoked) {
+        static DebtsV2 of(Debts now) {
+            return new DebtsV2(now.upstream(), now.answered(), now.history(), now.revoked());
+        }
+
+        Debts now() {
+            return new Debts(upstream, answered, history, revoked);
+        }
+    }
+
     record FailedV1(Bytes reason) {
     }
 
@@ -257,6 +273,8 @@ final class FormerChannels {
 
     static void register(KryoRegistry.Builder table) {
         table.former(Settlement.Fulfilled.class, 1, FulfilledV1.class, old -> new Settlement.Fulfilled(old.preimage));
+        table.former(Settlement.Fulfilled.class, 2, FulfilledV2.class,
+                old -> new Settlement.Fulfilled(old.preimage, old.attribution));
         table.former(Settlement.Failed.class, 1, FailedV1.class, old -> new Settlement.Failed(old.reason));
         table.former(Assignment.ToChannel.class, 1, ToChannelV1.class, ToChannelV1::now);
         table.former(Assignment.ToPayee.class, 1, ToPayeeV1.class, old -> new Assignment.ToPayee(old.sharedSecret));
@@ -267,6 +285,7 @@ final class FormerChannels {
         table.former(Update.Add.class, 1, AddV1.class, AddV1::now);
         table.former(Update.Add.class, 2, AddV2.class, AddV2::now);
         table.former(Debts.class, 1, DebtsV1.class, DebtsV1::now);
+        table.former(Debts.class, 2, DebtsV2.class, DebtsV2::now);
         table.former(Funded.class, 1, FundedV1.class, FundedV1::now);
         table.former(Funded.class, 2, FundedV2.class, FundedV2::now);
         table.former(Funded.class, 3, FundedV3.class, FundedV3::now);

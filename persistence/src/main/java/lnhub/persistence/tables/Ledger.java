@@ -233,8 +233,8 @@ public final class Ledger {
 
     /** Passes unless the row has changed or was deleted. @param forGood whether no more of it can be paid */
     public BookEntries.Guard booking(Row row, boolean forGood) {
-        return connection -> Sql.update(connection, "UPDATE ledger SET booked = ? WHERE kind = ? AND state = ? "
-                + "AND number = ? AND revision = ?", forGood, kind, number(State.SUCCEEDED), row.number(),
+        return connection -> Sql.update(connection, "UPDATE ledger SET booked = ? WHERE kind = ? AND state <> ? "
+                + "AND number = ? AND revision = ?", forGood, kind, number(State.DELETED), row.number(),
                 row.revision()) == 1;
     }
 

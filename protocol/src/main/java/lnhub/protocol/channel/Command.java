@@ -284,7 +284,12 @@ public sealed interface Command {
     record FloorTold(ChannelRef incoming, long floor) implements Command {
     }
 
+    /** These incoming HTLCs are in the forwarding history, or their invoices have their receipts. */
     record ForwardsStored(List<Long> htlcIds) implements Command {
+    }
+
+    /** The time of an {@link Effect.DelayFailure} is over. */
+    record FailDelayed(long htlcId) implements Command {
     }
 
     // --- itself ---

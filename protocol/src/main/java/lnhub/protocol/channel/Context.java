@@ -32,7 +32,7 @@ import lnhub.protocol.wire.ChannelAnnouncement;
 public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines, int followedSince,
         long nowMs, long steadyMs, int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy,
         ChannelSigner signer, NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript, int cltvExpiryDelta,
-        HtlcRoom room)
+        HtlcRoom room, Capabilities capabilities)
         implements LimitContext, ClaimContext {
     public static final int USUAL_CLTV_EXPIRY_DELTA = 80;
 
@@ -41,7 +41,17 @@ public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines,
             int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy, ChannelSigner signer,
             NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript) {
         this(nodeId, blockHeight, heightForDeadlines, followedSince, nowMs, nowMs, feeratePerKw, feerates, chainHash,
-                policy, signer, nodeKey, relay, walletScript, USUAL_CLTV_EXPIRY_DELTA, HtlcRoom.AMPLE);
+                policy, signer, nodeKey, relay, walletScript, USUAL_CLTV_EXPIRY_DELTA, HtlcRoom.AMPLE,
+                new Capabilities(false, false));
+    }
+
+    /**
+     * What the rest of the node can follow.
+     *
+     * @param receipts whether invoices take a {@link Receipt}
+     * @param longOutcomes see {@link LongOutcomes}
+     */
+    public record Capabilities(boolean receipts, boolean longOutcomes) {
     }
 
     /** In satoshi per 1,000 weight units. */

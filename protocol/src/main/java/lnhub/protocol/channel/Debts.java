@@ -16,19 +16,27 @@ import lnhub.protocol.units.ChannelRef;
  * @param answered which offers of which incoming channel were answered for good
  * @param history forwards that the forwarding history has not confirmed yet, by incoming HTLC id
  * @param revoked HTLCs to be remembered for a penalty that their store has not confirmed yet
+ * @param receipts that their invoices have not confirmed yet, by incoming HTLC id; confirmed as the history is
  */
 public record Debts(Map<Origin, Settlement> upstream, Map<ChannelRef, AnsweredOffers> answered,
-        Map<Long, ForwardRecord> history, RevokedQueue revoked) {
+        Map<Long, ForwardRecord> history, RevokedQueue revoked, Map<Long, Receipt> receipts) {
     static final Debts NONE = new Debts(Map.of(), Map.of(), Map.of(), RevokedQueue.EMPTY);
     /** Each takes some 90 bytes of a state, which beside all its HTLCs has to fit into a frame between processes. */
     private static final int MAX_HISTORY = 4_096;
 
+    /** Without receipts. */
+    public Debts(Map<Origin, Settlement> upstream, Map<ChannelRef, AnsweredOffers> answered,
+            Map<Long, ForwardRecord> history, RevokedQueue revoked) {
+        this(upstream, answered, history, revoked, Map.of());
+    }
+
     Debts owing(Map<Origin, Settlement> outcomes) {
-        return outcomes.isEmpty() ? this : new Debts(plus(upstream, outcomes), answered, history, revoked);
+        return outcomes.isEmpty() ? this
+                : new Debts(plus(upstream, outcomes), answered, history, revoked, receipts);
     }
 
     Debts paid(Collection<Origin> origins) {
-        return new Debts(minus(upstream, origins), answered, history, revoked);
+        return new Debts(minus(upstream, origins), answered, history, revoked, receipts);
     }
 
     /** @param ids by channel, the offers now answered for good; every channel in {@code floors} has an entry */
@@ -40,7 +48,7 @@ public record Debts(Map<Origin, Settlement> upstream, Map<ChannelRef, AnsweredOf
         ids.forEach((incoming, more) -> next.merge(incoming,
                 AnsweredOffers.NONE.with(more, floors.getOrDefault(incoming, 0L)),
                 (known, fresh) -> known.with(more, floors.getOrDefault(incoming, 0L))));
-        return new Debts(upstream, Collections.unmodifiableMap(next), history, revoked);
+        return new Debts(upstream, Collections.unmodifiableMap(next), history, revoked, receipts);
     }
 
     public boolean hasAnswered(Origin origin) {
@@ -49,11 +57,18 @@ public record Debts(Map<Origin, Settlement> upstream, Map<ChannelRef, AnsweredOf
     }
 
     Debts recording(Map<Long, ForwardRecord> forwards) {
-        return forwards.isEmpty() ? this : new Debts(upstream, answered, plus(history, forwards), revoked);
+        return forwards.isEmpty() ? this
+                : new Debts(upstream, answered, plus(history, forwards), revoked, receipts);
     }
 
     Debts recorded(Collection<Long> htlcIds) {
-        return new Debts(upstream, answered, minus(history, htlcIds), revoked);
+        return new Debts(upstream, answered, minus(history, htlcIds), revoked, minus(receipts, htlcIds));
+    }
+
+    Debts withReceipts(List<Receipt> more) {
+        Map<Long, Receipt> all = new LinkedHashMap<>(receipts);
+        more.forEach(receipt -> all.put(receipt.htlcId(), receipt));
+        return new Debts(upstream, answered, history, revoked, Collections.unmodifiableMap(all));
     }
 
     Debts shown() {
@@ -61,16 +76,16 @@ public record Debts(Map<Origin, Settlement> upstream, Map<ChannelRef, AnsweredOf
     }
 
     Debts with(RevokedQueue log) {
-        return new Debts(upstream, answered, history, log);
+        return new Debts(upstream, answered, history, log, receipts);
     }
 
     /** Whether no HTLC of the peer's is taken on until the tables have caught up. */
     public boolean isFull() {
-        return revoked.isFull() || history.size() >= MAX_HISTORY;
+        return revoked.isFull() || history.size() + receipts.size() >= MAX_HISTORY;
     }
 
     public boolean isEmpty() {
-        return upstream.isEmpty() && history.isEmpty() && revoked.isEmpty();
+        return upstream.isEmpty() && history.isEmpty() && revoked.isEmpty() && receipts.isEmpty();
     }
 
     private static <K, V> Map<K, V> plus(Map<K, V> map, Map<K, V> more) {

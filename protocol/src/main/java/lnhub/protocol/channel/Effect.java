@@ -168,6 +168,14 @@ public sealed interface Effect {
         }
     }
 
+    /** For the HTLC's invoice, which answers with {@link Command.ForwardsStored}. */
+    record SendReceipt(Receipt receipt) implements Unbinding {
+    }
+
+    /** Send {@link Command.FailDelayed} after a random time. */
+    record DelayFailure(long htlcId) implements Unbinding {
+    }
+
     record TellTaken(Origin origin) implements Unbinding {
     }
 

@@ -21,7 +21,7 @@ public record HtlcRoom(int carried, int heard) {
         int received = state instanceof OnChain ? (int) commitments.received().htlcs().stream()
                 .filter(htlc -> !htlc.onion().isEmpty()).count() : commitments.received().size();
         return commitments.offered().size() + received + adds(link.proposed()) + adds(link.received())
-                + state.funded().debts().upstream().size();
+                + state.funded().debts().upstream().size() + LongOutcomes.extra(state, link);
     }
 
     private static int adds(List<Update> updates) {

@@ -64,6 +64,7 @@ public record Normal(Funded funded) implements Live {
                 && isAtRest(height, policy) && funded.missingTx(link).isEmpty()
                 && link.acks().paid().containsAll(debts.upstream().keySet())
                 && link.acks().stored().containsAll(debts.history().keySet())
+                && link.acks().stored().containsAll(debts.receipts().keySet())
                 && debts.revoked().chunks(link.acks().revokedStored()).isEmpty();
     }
 

@@ -29,7 +29,7 @@ public final class Attribution {
      * What this hop sends upstream.
      *
      * @param downstream as received; with any other size than {@link #SIZE} it counts as missing
-     * @param reason before this hop wraps it; empty for a success
+     * @param reason before this hop wraps it; for a success the fulfillment_payload, which may be empty
      */
     public static Bytes add(Bytes32 sharedSecret, Bytes downstream, Bytes reason, long heldMs) {
         byte[] data = new byte[SIZE];

@@ -13,8 +13,8 @@ public final class FailureOnion {
     /** failure_len plus pad_len; older nodes know only this size. */
     private static final int PADDED_SIZE = 256;
     private static final int LENGTHS_SIZE = 4;
-    /** Much more than any failure needs, and little enough for 483 of them to be stored together. */
-    public static final int MAX_SIZE = 4_096;
+    /** Of a return packet, and of a fulfillment_payload. */
+    public static final int MAX_SIZE = 32_768;
     /** How often the sender decrypts, whatever the route's length, so that its timing says nothing about it. */
     private static final int ROUNDS = 27;
 
@@ -47,14 +47,6 @@ public final class FailureOnion {
                 .fixed(padding, 2).bytes(new byte[padding]).toBytes();
         byte[] hmac = Sphinx.mac(Sphinx.key(Sphinx.UM, sharedSecret)).doFinal(content.unsafeArray());
         return new TlvWriter().bytes(hmac).bytes(content.unsafeArray()).toBytes();
-    }
-
-    /**
-     * As much of a reason from downstream as is stored and passed on. A longer one, up to what a message holds, is of
-     * no use to its sender but to flood us and whoever is upstream.
-     */
-    public static Bytes bounded(Bytes reason) {
-        return reason.length() <= MAX_SIZE ? reason : reason.slice(0, MAX_SIZE);
     }
 
     /** What a hop between adds to a reason that came from downstream; any length. */

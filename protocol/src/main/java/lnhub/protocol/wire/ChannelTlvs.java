@@ -21,6 +21,7 @@ public final class ChannelTlvs {
     private static final long PATH_KEY = 0;
     private static final long FEE_RANGE = 1;
     private static final long ATTRIBUTION_DATA = 1;
+    private static final long FULFILLMENT_PAYLOAD = 3;
     private static final int ATTRIBUTION_SIZE = 920;
 
     /** {@code open_channel_tlvs} and {@code accept_channel_tlvs}. */
@@ -88,6 +89,20 @@ public final class ChannelTlvs {
 
     public static TlvStream ofAttribution(Bytes attribution) {
         return attribution.isEmpty() ? TlvStream.EMPTY : TlvStream.of(ATTRIBUTION_DATA, attribution);
+    }
+
+    /** Empty if there is none. */
+    public static Bytes fulfillmentPayload(TlvStream fulfill) {
+        return fulfill.get(FULFILLMENT_PAYLOAD).orElse(Bytes.EMPTY);
+    }
+
+    /** Without the records that are empty. */
+    public static TlvStream ofFulfill(Bytes attribution, Bytes payload) {
+        List<Tlv> records = new ArrayList<>(ofAttribution(attribution).records());
+        if (!payload.isEmpty()) {
+            records.add(new Tlv(FULFILLMENT_PAYLOAD, payload));
+        }
+        return new TlvStream(records);
     }
 
     public static TlvStream ofPathKey(PublicKey pathKey) {

@@ -33,6 +33,16 @@ class AttributionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
+    void aHopBetweenCoversAndObfuscatesTheFulfillmentPayloadOfTheTrace(int hop) {
+        Bytes received = Vectors.bytes(VECTOR.get("payloads").get(hop - 1));
+        assertThat(FailureOnion.wrap(BACKWARDS.get(hop), received))
+                .isEqualTo(Vectors.bytes(VECTOR.get("payloads").get(hop)));
+        assertThat(Attribution.add(BACKWARDS.get(hop), Vectors.bytes(VECTOR.get("success_with_payload").get(hop - 1)),
+                received, 100L * (hop + 1))).isEqualTo(Vectors.bytes(VECTOR.get("success_with_payload").get(hop)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
     void theHoldTimesEndAtTheHopThatAltersTheFailure(int altering) {
         Bytes reason = Vectors.bytes(VECTOR.get("raw_error_packet"));
         Bytes data = Bytes.EMPTY;

@@ -6,7 +6,12 @@ import lnhub.protocol.units.Bytes32;
 /** How an HTLC ends. */
 public sealed interface Settlement {
 
-    record Fulfilled(Bytes32 preimage, Bytes attribution) implements Settlement {
+    /** @param payload the fulfillment_payload (BOLT 4, "Successful Payments"); empty if there is none */
+    record Fulfilled(Bytes32 preimage, Bytes attribution, Bytes payload) implements Settlement {
+        public Fulfilled(Bytes32 preimage, Bytes attribution) {
+            this(preimage, attribution, Bytes.EMPTY);
+        }
+
         public Fulfilled(Bytes32 preimage) {
             this(preimage, Bytes.EMPTY);
         }
@@ -37,6 +42,16 @@ public sealed interface Settlement {
         return Bytes.EMPTY;
     }
 
+    /** The bytes of its reason or fulfillment_payload. */
+    default int onionLength() {
+        return switch (this) {
+            case Fulfilled fulfilled -> fulfilled.payload.length();
+            case Failed failed -> failed.reason.length();
+            case FailedMalformed _, Rejected _ -> 0;
+        };
+    }
+
+    /** And without a fulfillment_payload. */
     default Settlement withoutAttribution() {
         return switch (this) {
             case Fulfilled fulfilled -> new Fulfilled(fulfilled.preimage);

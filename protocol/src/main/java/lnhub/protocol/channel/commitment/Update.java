@@ -46,7 +46,7 @@ public sealed interface Update {
             case Fee fee -> new UpdateFee(channelId, fee.feeratePerKw, TlvStream.EMPTY);
             case Remove remove -> switch (remove.settlement) {
                 case Settlement.Fulfilled f -> new UpdateFulfillHtlc(channelId, remove.id, f.preimage(),
-                        ChannelTlvs.ofAttribution(f.attribution()));
+                        ChannelTlvs.ofFulfill(f.attribution(), f.payload()));
                 case Settlement.Failed f -> new UpdateFailHtlc(channelId, remove.id, f.reason(),
                         ChannelTlvs.ofAttribution(f.attribution()));
                 case Settlement.FailedMalformed f -> new UpdateFailMalformedHtlc(channelId, remove.id,

@@ -18,6 +18,7 @@ import lnhub.protocol.channel.ForwardRecord;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OfferedOutcomes;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.Receipts;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -230,6 +231,10 @@ public final class Enforcement {
             end(claims.get());
             return draft.decision();
         }
+        if (context.capabilities().receipts()) {
+            draft.link().chainHeight().ifPresent(told -> Receipts.send(new OnChainReceipts(state,
+                    claims.get().receivedOutputs()).buried(told, context.policy().buriedDepth()), draft));
+        }
         watch(claims.get());
         sweeps(claims).request(draft);
         return draft.decision();
@@ -292,6 +297,7 @@ public final class Enforcement {
             record(new Event.ForwardsEarned(earned));
             draft.effect(new Effect.StoreForwards(earned));
         }
+        Receipts.owe(new OnChainReceipts(state, claims.receivedOutputs()).all(), draft, context);
         draft.event(new Event.ChannelClosed(draft.link().chainHeight().orElseThrow()));
         draft.effect(new Effect.ForgetRevoked());
     }

@@ -36,8 +36,13 @@ sealed interface Admission {
     record Wait(Effect.Hold question) implements Admission {
     }
 
-    /** @param settlement ready to send upstream */
-    record Reject(Settlement settlement) implements Admission {
+    /**
+     * It goes no further. Only one that has waited may be fulfilled so.
+     *
+     * @param settlement ready to send upstream
+     * @param delayed see {@link ReturnPath#delays}
+     */
+    record Reject(Settlement settlement, boolean delayed) implements Admission {
     }
 
     /** For an HTLC that nobody has been asked to carry yet. @param busy whether it is to be refused for now */
@@ -45,7 +50,7 @@ sealed interface Admission {
         return switch (context.nodeKey().peel(funded.params().ref(), htlc.id(), htlc.onion(), htlc.paymentHash(),
                 htlc.pathKey())) {
             case PeelResult.BadOnion bad -> new Reject(htlc.pathKey().isPresent() ? ReturnPath.insideBlindedPath(htlc)
-                    : new Settlement.FailedMalformed(bad.failureCode(), bad.sha256OfOnion()));
+                    : new Settlement.FailedMalformed(bad.failureCode(), bad.sha256OfOnion()), false);
             case PeelResult.Peeled peeled ->
                     admit(htlc, IncomingOnion.of(htlc, peeled.onion(), context), busy, funded, link, context);
         };
@@ -135,11 +140,12 @@ sealed interface Admission {
     }
 
     /** How an HTLC ends that has waited, as the upstream peer must be told it. */
-    static Settlement ended(Htlc.Received htlc, Settlement outcome, Context context) {
+    static Reject ended(Htlc.Received htlc, Settlement outcome, Context context) {
         IncomingOnion onion = peelAgain(htlc, context);
         ReturnPath back = ReturnPath.of(htlc, onion);
         return outcome instanceof Settlement.Rejected rejected && onion.payload() instanceof HopPayload.Forward asked
-                ? back.failure(told(FailureMessage.decode(rejected.failure()), asked, context)) : back.answer(outcome);
+                ? reject(back, told(FailureMessage.decode(rejected.failure()), asked, context))
+                : new Reject(back.answer(outcome), back.delays(outcome));
     }
 
     /** After a refusal: another channel, or back with the refusal's reason. */
@@ -210,6 +216,7 @@ sealed interface Admission {
     }
 
     private static Reject reject(ReturnPath back, FailureMessage failure) {
-        return new Reject(back.failure(failure));
+        Settlement failed = back.failure(failure);
+        return new Reject(failed, back.delays(failed));
     }
 }

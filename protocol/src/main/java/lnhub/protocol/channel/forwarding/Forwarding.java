@@ -16,10 +16,12 @@ import lnhub.protocol.channel.ForwardRecord;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.LongOutcomes;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.OfferedOutcomes;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.Receipts;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.StateTrust;
 import lnhub.protocol.channel.commitment.Assignment;
@@ -217,7 +219,7 @@ public final class Forwarding {
                     draft.effect(here.delivery());
                 }
                 case Admission.Wait wait -> draft.effect(wait.question());
-                case Admission.Reject reject -> Holding.refuse(state, htlc.id(), reject.settlement(), draft);
+                case Admission.Reject reject -> Holding.refuse(state, htlc.id(), reject, draft);
             }
         }
     }
@@ -243,7 +245,8 @@ public final class Forwarding {
             }
             case Admission.Here here -> throw new IllegalStateException("a forward cannot end here");
             case Admission.Wait wait -> throw new IllegalStateException("what was let go does not wait again");
-            case Admission.Reject reject -> remove(state, refused.htlcId(), reject.settlement(), draft);
+            case Admission.Reject reject ->
+                    remove(state, refused.htlcId(), reject.settlement(), reject.delayed(), draft);
         }
         requestSign(state.funded().commitments(), draft);
         return draft.decision();
@@ -270,7 +273,8 @@ public final class Forwarding {
                 && !draft.link().isRemoving(settle.htlcId()) && !isAnothersFailure(state.funded(), settle)) {
             ReturnPath back = ReturnPath.of(found.get(), found.get().assignment().get(), context);
             draft.link(draft.link().taking(settle.htlcId()));
-            remove(state, settle.htlcId(), back.answer(settle.settlement()), draft);
+            Settlement outcome = LongOutcomes.fitted(settle.settlement(), state, draft.link(), context);
+            remove(state, settle.htlcId(), back.answer(outcome), back.delays(outcome), draft);
             requestSign(state.funded().commitments(), draft);
         }
     }
@@ -296,6 +300,28 @@ public final class Forwarding {
     private static boolean isDurable(Optional<Htlc.Received> found, Command.Settle settle, Commitments commitments) {
         return found.map(htlc -> htlc.removal().isPresent() || !htlc.takes(settle.settlement()))
                 .orElse(settle.htlcId() < commitments.nextReceivedId());
+    }
+
+    /** @param delayed see {@link ReturnPath#delays}. After a reconnection the failure is sent without a delay */
+    static void remove(Live state, long htlcId, Settlement settlement, boolean delayed, DecisionDraft draft) {
+        if (delayed) {
+            recordSettlement(state.funded(), htlcId, settlement, draft);
+            draft.effect(new Effect.DelayFailure(htlcId));
+        } else {
+            remove(state, htlcId, settlement, draft);
+        }
+    }
+
+    /** Proposes a failure that was recorded and delayed. If the peer cannot be told now, it is once it can. */
+    public static Decision failDelayed(Normal state, Link link, long htlcId) {
+        DecisionDraft draft = new DecisionDraft(link);
+        state.funded().commitments().received().get(htlcId)
+                .filter(htlc -> htlc.isCommitted() && link.mayUpdate() && !link.isRemoving(htlcId))
+                .flatMap(Htlc.Received::settlement).ifPresent(failure -> {
+                    remove(state, htlcId, failure, draft);
+                    requestSign(state.funded().commitments(), draft);
+                });
+        return draft.decision();
     }
 
     /** Proposes to remove an HTLC of the peer's; where that is impossible now its outcome is recorded. */
@@ -398,6 +424,7 @@ public final class Forwarding {
         if (!unstored.isEmpty()) {
             draft.effect(new Effect.StoreForwards(unstored));
         }
+        Receipts.send(funded.debts().receipts().values(), draft);
         funded.debts().revoked().chunks(acks.revokedStored()).forEach(draft::effect);
         askAgain(state, draft, context);
         Deliveries.repeat(state, draft, context);

@@ -13,6 +13,7 @@ import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.LongOutcomes;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.commitment.Htlc;
@@ -73,11 +74,11 @@ public final class Holding {
      * A refusal that is only proposed ends with the process: the HTLC would then pass for one that waits, also with
      * somebody who begins to decide only after that.
      */
-    static void refuse(Live state, long htlcId, Settlement refusal, DecisionDraft draft) {
-        if (state instanceof Normal && draft.link().mayUpdate()) {
-            Forwarding.recordSettlement(state.funded(), htlcId, refusal, draft);
+    static void refuse(Live state, long htlcId, Admission.Reject refusal, DecisionDraft draft) {
+        if (state instanceof Normal && draft.link().mayUpdate() && !refusal.delayed()) {
+            Forwarding.recordSettlement(state.funded(), htlcId, refusal.settlement(), draft);
         }
-        Forwarding.remove(state, htlcId, refusal, draft);
+        Forwarding.remove(state, htlcId, refusal.settlement(), refusal.delayed(), draft);
     }
 
     private static Optional<Htlc.Received> held(Live state, Link link, long htlcId) {
@@ -162,10 +163,9 @@ public final class Holding {
             return Decision.none(link);
         }
         DecisionDraft draft = new DecisionDraft(link);
-        Settlement outcome = Admission.ended(held.get(), end.outcome(), context);
-        Forwarding.recordSettlement(state.funded(), end.htlcId(), outcome, draft);
+        refuse(state, end.htlcId(),
+                Admission.ended(held.get(), LongOutcomes.fitted(end.outcome(), state, link, context), context), draft);
         if (state instanceof Normal && link.mayUpdate()) {
-            Forwarding.remove(state, end.htlcId(), outcome, draft);
             Forwarding.requestSign(state.funded().commitments(), draft);
         }
         return draft.decision();

@@ -7,10 +7,12 @@ import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Link;
+import lnhub.protocol.channel.LongOutcomes;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.RevokedQueue;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Stage;
 import lnhub.protocol.channel.commitment.Tally;
@@ -38,9 +40,9 @@ public final class PeerUpdates {
         Violation.check(!link.quiescence().received(), "an update while the channel is quiescent");
         return switch (message) {
             case UpdateAddHtlc add -> add(state, link, add, context);
-            case UpdateFulfillHtlc fulfill -> fulfill(state, link, fulfill);
-            case UpdateFailHtlc fail -> fail(state, link, fail.id(),
-                    new Settlement.Failed(FailureOnion.bounded(fail.reason()), ChannelTlvs.attribution(fail.tlvs())));
+            case UpdateFulfillHtlc fulfill -> fulfill(state, link, fulfill, context);
+            case UpdateFailHtlc fail -> fail(state, link, fail.id(), LongOutcomes.fitted(
+                    new Settlement.Failed(fail.reason(), ChannelTlvs.attribution(fail.tlvs())), state, link, context));
             case UpdateFailMalformedHtlc malformed -> fail(state, link, malformed.id(),
                     new Settlement.FailedMalformed(malformed.failureCode(), malformed.sha256OfOnion()));
             case UpdateFee fee -> fee(state, link, fee);
@@ -64,14 +66,24 @@ public final class PeerUpdates {
     }
 
     /** A preimage is ours for good the moment it arrives: it travels upstream at once. */
-    private static Decision fulfill(Normal state, Link link, UpdateFulfillHtlc message) {
+    private static Decision fulfill(Normal state, Link link, UpdateFulfillHtlc message, Context context) {
         Htlc.Offered htlc = removable(state, link, message.id());
         Violation.check(Hashes.sha256(message.preimage().unsafeArray()).equals(htlc.paymentHash()),
                 "payment_preimage does not match the payment_hash of HTLC " + message.id());
-        Settlement outcome = new Settlement.Fulfilled(message.preimage(), ChannelTlvs.attribution(message.tlvs()));
-        // Hold times are not worth a kilobyte in the journal: an outcome that is repeated goes without them.
-        return Decision.of(link.receiving(new Update.Remove(message.id(), outcome.withoutAttribution())),
+        Settlement outcome = LongOutcomes.fitted(new Settlement.Fulfilled(message.preimage(),
+                ChannelTlvs.attribution(message.tlvs()), ChannelTlvs.fulfillmentPayload(message.tlvs())), state, link,
+                context);
+        // Hold times alone are not worth a kilobyte in the journal: an outcome that is repeated goes without them.
+        boolean relaysPayload = outcome.onionLength() > 0 && htlc.origin() instanceof Origin.Forwarded;
+        return Decision.of(
+                link.receiving(new Update.Remove(message.id(), relaysPayload ? outcome : outcome.withoutAttribution())),
                 new Effect.SettleUpstream(htlc.origin(), outcome));
+    }
+
+    /** For this the channel is failed (BOLT 2, "Removing an HTLC"), but only after its preimage was taken. */
+    public static boolean hasOverlongPayload(UpdateMessage message) {
+        return message instanceof UpdateFulfillHtlc fulfill
+                && ChannelTlvs.fulfillmentPayload(fulfill.tlvs()).length() > FailureOnion.MAX_SIZE;
     }
 
     private static Decision fail(Normal state, Link link, long id, Settlement outcome) {

@@ -33,14 +33,23 @@ record ReturnPath(Htlc.Received htlc, Bytes32 sharedSecret, boolean blinded, lon
         return new Settlement.FailedMalformed(FailureMessage.INVALID_ONION_BLINDING, onionHash(htlc));
     }
 
+    /**
+     * An introduction node fails after a random delay, or the time would show a payer who probes how far into the path
+     * the HTLC got (BOLT 4, "Route Blinding").
+     */
+    boolean delays(Settlement outcome) {
+        return blinded && htlc.pathKey().isEmpty() && !outcome.isFulfilled();
+    }
+
     Settlement answer(Settlement outcome) {
         if (htlc.pathKey().isPresent()) {
-            return outcome.isFulfilled() ? outcome.withoutAttribution() : insideBlindedPath(htlc);
+            return outcome instanceof Settlement.Fulfilled paid ? fulfilled(paid, Bytes.EMPTY)
+                    : insideBlindedPath(htlc);
         }
         return switch (outcome) {
             // What a node further in has added would show the payer where it is.
-            case Settlement.Fulfilled paid -> new Settlement.Fulfilled(paid.preimage(),
-                    attribution(blinded ? Bytes.EMPTY : paid.attribution(), Bytes.EMPTY));
+            case Settlement.Fulfilled paid ->
+                    fulfilled(paid, attribution(blinded ? Bytes.EMPTY : paid.attribution(), paid.payload()));
             case Settlement.Failed failed -> blinded ? failure(new FailureMessage.InvalidOnionBlinding(onionHash(htlc)))
                     : wrapped(failed.reason(), failed.attribution());
             case Settlement.FailedMalformed malformed ->
@@ -53,6 +62,12 @@ record ReturnPath(Htlc.Received htlc, Bytes32 sharedSecret, boolean blinded, lon
     Settlement failure(FailureMessage failure) {
         return htlc.pathKey().isPresent() ? insideBlindedPath(htlc) : wrapped(FailureOnion.packet(sharedSecret,
                 blinded ? new FailureMessage.InvalidOnionBlinding(onionHash(htlc)) : failure), Bytes.EMPTY);
+    }
+
+    /** Every hop obfuscates a fulfillment_payload, also in a blinded path (BOLT 4, "Successful Payments"). */
+    private Settlement fulfilled(Settlement.Fulfilled paid, Bytes attribution) {
+        return new Settlement.Fulfilled(paid.preimage(), attribution,
+                paid.payload().isEmpty() ? Bytes.EMPTY : FailureOnion.wrap(sharedSecret, paid.payload()));
     }
 
     private Settlement wrapped(Bytes reason, Bytes downstream) {

@@ -58,7 +58,8 @@ public final class Barrier {
             case Effect.SettleUpstream settle -> state instanceof Live && !settle.settlement().isFulfilled();
             // Before its first record and after its last, a channel has no HTLC that a failover could change.
             case Effect.OfferTo _, Effect.Deliver _, Effect.TellTaken _, Effect.TellRefused _, Effect.TellFloor _,
-                    Effect.AckSettlement _, Effect.StoreRevoked _, Effect.PruneRevoked _ -> state instanceof Live;
+                    Effect.AckSettlement _, Effect.StoreRevoked _, Effect.PruneRevoked _, Effect.SendReceipt _ ->
+                    state instanceof Live;
             default -> false;
         };
     }

@@ -19,6 +19,7 @@ import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.NegotiatingClose;
 import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.Receipts;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.closing.UnilateralClose;
 import lnhub.protocol.channel.commitment.Origin;
@@ -52,7 +53,8 @@ public final class Channel {
     public static Decision decide(ChannelState state, Command command, Link link, Context context) {
         Link following = link.following(command);
         try {
-            Decision decision = Splicing.after(state, command, handle(state, command, following, context), context);
+            Decision decision = Receipts.beforeAbandoning(state,
+                    Splicing.after(state, command, handle(state, command, following, context), context), context);
             boolean takesOver = command instanceof Command.CaughtUp && link.chainHeight().isEmpty();
             return recordAcknowledgements(state, takesOver ? Barrier.atTakeover(state, decision) : decision, context);
         } catch (Violation violation) {

@@ -10,6 +10,7 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Offer;
+import lnhub.protocol.channel.Receipts;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Origin;
@@ -66,6 +67,7 @@ record ClosedHandler(Closed state) implements StateHandler {
         if (!state.debts().history().isEmpty()) {
             draft.effect(new Effect.StoreForwards(List.copyOf(state.debts().history().values())));
         }
+        Receipts.send(state.debts().receipts().values(), draft);
         if (!state.debts().revoked().isEmpty()) {
             draft.effect(new Effect.ForgetRevoked());
         }

@@ -17,6 +17,7 @@ import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Patience;
+import lnhub.protocol.channel.Receipts;
 import lnhub.protocol.channel.RevokedQueue;
 import lnhub.protocol.channel.closing.ShuttingDown;
 import lnhub.protocol.channel.closing.UnilateralClose;
@@ -118,6 +119,7 @@ final class CommitmentDance {
         if (!forwards.isEmpty()) {
             draft.effect(new Effect.StoreForwards(forwards));
         }
+        Receipts.owe(Receipts.ofRemoved(commitments, after.funded().commitments()), draft, context);
         remember(state, after, draft);
         if (CrossedUpdates.isRateTooMuch(after.funded().commitments(), draft.link(), context.policy())) {
             if (CrossedUpdates.isOldRateTooMuch(after.funded().commitments(), link.proposed())) {

@@ -27,6 +27,7 @@ import lnhub.protocol.channel.limits.FeeExposure;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.channel.opening.Announcing;
 import lnhub.protocol.channel.splicing.Splicing;
+import lnhub.protocol.onion.FailureOnion;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.AnnouncementSignatures;
@@ -88,6 +89,12 @@ record NormalHandler(Normal state) implements LiveHandler {
         return decision;
     }
 
+    private Decision updated(UpdateMessage update, Link link, Context context) {
+        Decision taken = PeerUpdates.receive(state, link, update, context);
+        return !PeerUpdates.hasOverlongPayload(update) ? taken : taken.and(UnilateralClose.fail(state, taken.link(),
+                context, "fulfillment_payload is longer than " + FailureOnion.MAX_SIZE + " bytes"));
+    }
+
     private boolean isClose(OutPoint output, Bytes transaction, Context context) {
         return funded().maySignClose() && FundingSpends.isAgreedClose(funded(),
                 new Command.OutputSpentUnconfirmed(output, transaction), context);
@@ -112,6 +119,7 @@ record NormalHandler(Normal state) implements LiveHandler {
     public Decision decideHere(Command command, Link link, Context context) {
         return switch (command) {
             case Command.Sign sign -> CommitmentDance.sign(state, link, context);
+            case Command.FailDelayed due -> Forwarding.failDelayed(state, link, due.htlcId());
             case Command.OfferTaken taken -> Forwarding.taken(state, link, taken);
             case Command.OfferRefused refused -> Forwarding.refused(state, link, refused, context);
             case Command.ResumeHeld resume -> Holding.resume(state, link, resume, context);
@@ -134,7 +142,7 @@ record NormalHandler(Normal state) implements LiveHandler {
             throw Violation.warn("a message of type " + message.type() + " inside a batch");
         }
         return switch (message) {
-            case UpdateMessage update -> PeerUpdates.receive(state, link, update, context);
+            case UpdateMessage update -> updated(update, link, context);
             case CommitmentSigned signed -> new Splicing(state, context).received(signed, link)
                     .orElseGet(() -> commitmentSigned(signed, link, context));
             case SpliceMessage splice -> new Splicing(state, context).received(splice, link);

@@ -2,6 +2,7 @@ package lnhub.protocol.channel.forwarding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -26,6 +27,7 @@ import lnhub.protocol.onion.FailureOnion;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelTlvs;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -52,6 +55,8 @@ class BlindedForwardTest {
     private final List<Pair> line = List.of(open(new TestNode(0), bob, 0), open(bob, carol, 1),
             open(carol, new TestNode(3), 2));
     private BuiltOnion onion;
+    /** The failures whose delays have not ended. */
+    private final List<Runnable> delayed = new ArrayList<>();
 
     private static Pair open(TestNode funder, TestNode fundee, int channel) {
         Pair pair = new Pair(funder, fundee, channel);
@@ -90,7 +95,7 @@ class BlindedForwardTest {
         }
     }
 
-    private static boolean carry(End in, End out) {
+    private boolean carry(End in, End out) {
         boolean any = !in.effects.isEmpty() || !out.effects.isEmpty();
         while (!in.effects.isEmpty() || !out.effects.isEmpty()) {
             switch ((in.effects.isEmpty() ? out : in).effects.removeFirst()) {
@@ -98,6 +103,7 @@ class BlindedForwardTest {
                 case Effect.SettleUpstream ends ->
                         in.tell(new Command.Settle(0, ends.settlement(), Optional.of(out.ref)));
                 case Effect.TellRefused no -> in.tell(new Command.OfferRefused(0, out.ref, no.failure()));
+                case Effect.DelayFailure delay -> delayed.add(() -> in.tell(new Command.FailDelayed(delay.htlcId())));
                 default -> { }
             }
         }
@@ -110,6 +116,10 @@ class BlindedForwardTest {
     }
 
     private void assertOnlyTheIntroductionNodeIsSeenToFail() {
+        assertThat(line.getFirst().bob.sent(UpdateFailHtlc.class)).as("before the delay is over").isEmpty();
+        assertThat(delayed).as("only the introduction node waits").hasSize(1);
+        delayed.getFirst().run();
+        run();
         UpdateFailHtlc failed = line.getFirst().bob.sent(UpdateFailHtlc.class).getLast();
         assertThat(FailureOnion.unwrap(onion.sharedSecrets(), failed.reason())).contains(new FailureOnion.Attributed(0,
                 new FailureMessage.InvalidOnionBlinding(Hashes.sha256(onion.onion().toArray()))));
@@ -191,6 +201,50 @@ class BlindedForwardTest {
 
         assertThat(line.get(1).alice.sent(UpdateAddHtlc.class)).isEmpty();
         assertOnlyTheIntroductionNodeIsSeenToFail();
+    }
+
+    @Test
+    void aDelayedFailureOutlivesARestartAndIsSentOnce() {
+        pay(UnaryOperator.identity());
+        daveAnswers(new Settlement.Rejected(new FailureMessage.MppTimeout().encode()));
+        line.getFirst().bob.crash();
+        line.getFirst().connect();
+        run();
+        delayed.getFirst().run();
+        assertThat(line.getFirst().bob.sent(UpdateFailHtlc.class)).hasSize(1);
+        assertThat(line.getFirst().alice.commitments().hasHtlcs()).isFalse();
+    }
+
+    @ParameterizedTest(name = "blinded: {0}, {1} bytes")
+    @CsvSource({"false, 272, 2", "true, 272, 1", "false, 32768, 2"})
+    void aFulfillmentPayloadIsRelayed(boolean blinded, int length, int attributed) {
+        if (blinded) {
+            pay(UnaryOperator.identity());
+        } else {
+            send(Onions.build(1, hops()));
+        }
+        Bytes payload = Bytes.fromHex("a5".repeat(length));
+        line.get(2).alice.receive(new UpdateFulfillHtlc(line.get(2).alice.commitments().params().channelId(), 0,
+                Onions.preimage(1), ChannelTlvs.ofFulfill(Bytes.EMPTY, payload)));
+        run();
+
+        TlvStream arrived = line.getFirst().bob.sent(UpdateFulfillHtlc.class).getLast().tlvs();
+        List<Bytes32> secrets = onion.sharedSecrets();
+        assertThat(FailureOnion.wrap(secrets.get(1), FailureOnion.wrap(secrets.get(0),
+                ChannelTlvs.fulfillmentPayload(arrived)))).isEqualTo(payload);
+        assertThat(holdTimes(arrived, ChannelTlvs.fulfillmentPayload(arrived))).hasSize(attributed);
+    }
+
+    @Test
+    void aLongFailureArrivesWhole() {
+        send(Onions.build(1, hops()));
+        FailureMessage failure = FailureMessage.decode(Bytes.fromHex("4099" + "00".repeat(5_000)));
+        daveAnswers(new Settlement.Rejected(failure.encode()));
+
+        UpdateFailHtlc failed = line.getFirst().bob.sent(UpdateFailHtlc.class).getLast();
+        assertThat(failed.reason().length()).isGreaterThan(5_000);
+        assertThat(FailureOnion.unwrap(onion.sharedSecrets(), failed.reason()))
+                .contains(new FailureOnion.Attributed(2, failure));
     }
 
     @Test

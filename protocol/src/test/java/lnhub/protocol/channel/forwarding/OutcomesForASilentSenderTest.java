@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.LongOutcomes;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Pair;
 import lnhub.protocol.channel.kit.TestNode;
-import lnhub.protocol.onion.FailureOnion;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
@@ -88,7 +88,7 @@ class OutcomesForASilentSenderTest {
     }
 
     private void fail(long fromId, long toId) {
-        Settlement failed = new Settlement.Failed(Bytes.wrap(new byte[FailureOnion.MAX_SIZE]));
+        Settlement failed = new Settlement.Failed(Bytes.wrap(new byte[LongOutcomes.USUAL_SIZE]));
         for (long id = fromId; id < toId; id++) {
             outgoing.alice.tell(new Command.Settle(id, failed, Optional.empty()));
         }

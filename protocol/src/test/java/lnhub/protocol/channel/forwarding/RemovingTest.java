@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.HtlcRoom;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.Relay;
@@ -26,6 +30,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelMessage;
+import lnhub.protocol.wire.ChannelTlvs;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.RevokeAndAck;
 import lnhub.protocol.wire.TlvStream;
@@ -34,6 +39,8 @@ import lnhub.protocol.wire.UpdateFailHtlc;
 import lnhub.protocol.wire.UpdateFailMalformedHtlc;
 import lnhub.protocol.wire.UpdateFulfillHtlc;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** BOLT 2, "Removing an HTLC", and what a removal means for the channel the HTLC came from. */
 class RemovingTest {
@@ -94,14 +101,51 @@ class RemovingTest {
         Expect.warns(pair.alice, fail(0), "HTLC 0");
     }
 
-    /** 483 reasons of 64 kB each would fit neither into our journal nor into that of the peer upstream. */
-    @Test
-    void aReasonIsOnlyKeptAsFarAsItCanBeOfUse() {
-        held();
-        pair.alice.tell(new Command.FromPeer(new UpdateFailHtlc(channelId(), 0, Bytes.wrap(new byte[65_000]),
+    private void failWith(long id, int length) {
+        pair.alice.tell(new Command.FromPeer(new UpdateFailHtlc(channelId(), id, Bytes.wrap(new byte[length]),
                 TlvStream.EMPTY)));
-        assertThat(pair.alice.entity.link.received()).singleElement().isEqualTo(new Update.Remove(0,
-                new Settlement.Failed(Bytes.wrap(new byte[FailureOnion.MAX_SIZE]))));
+    }
+
+    private static List<Integer> lengths(List<Update> removals) {
+        return removals.stream().map(update -> ((Update.Remove) update).settlement().onionLength()).toList();
+    }
+
+    @ParameterizedTest(name = "{0} bytes, room for {1} HTLCs, capable: {2}")
+    @CsvSource({"292, 9, true, 292", "5000, 9, true, 5000", "32768, 9, true, 32768", "65000, 9, true, 32768",
+        "32768, 7, true, 4096", "4096, 1, true, 4096", "5000, 9, false, 4096"})
+    void aReasonIsKeptAsFarAsThereIsRoom(int length, int room, boolean capable, int kept) {
+        held();
+        pair.alice.node.room = new HtlcRoom(room, 100);
+        pair.alice.node.capabilities = new Context.Capabilities(true, capable);
+        failWith(0, length);
+        assertThat(lengths(pair.alice.entity.link.received())).containsExactly(kept);
+    }
+
+    /** 483 reasons of 32 KiB each would fit neither into our journal nor into that of the channel upstream. */
+    @Test
+    void eachEndOfAForwardKeepsOneMebibyteOfLongReasons() {
+        pair.hold = true;
+        LongStream.range(0, 38).forEach(payment -> pair.pay(pair.alice, payment, 1_000_000));
+        pair.exchange();
+        for (long id = 0; id < 38; id++) {
+            failWith(id, FailureOnion.MAX_SIZE);
+            pair.bob.tell(new Command.Settle(id, new Settlement.Failed(Bytes.wrap(new byte[FailureOnion.MAX_SIZE])),
+                    Optional.empty()));
+        }
+        List<Integer> expected = IntStream.range(0, 38).mapToObj(id -> id < 36 ? 32_768 : 4_096).toList();
+        assertThat(lengths(pair.alice.entity.link.received())).isEqualTo(expected);
+        assertThat(lengths(pair.bob.entity.link.proposed())).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"32768, false", "32769, true"})
+    void anOverlongFulfillmentPayloadFailsTheChannelAndItsPreimageCounts(int length, boolean fails) {
+        held();
+        pair.alice.tell(new Command.FromPeer(new UpdateFulfillHtlc(channelId(), 0, Onions.preimage(1),
+                ChannelTlvs.ofFulfill(Bytes.EMPTY, Bytes.wrap(new byte[length])))));
+        assertThat(pair.alice.state() instanceof OnChain).isEqualTo(fails);
+        assertThat(pair.alice.debts().upstream()).hasSize(fails ? 1 : 0);
+        assertThat(pair.alice.last(Effect.SettleUpstream.class).orElseThrow().settlement().isFulfilled()).isTrue();
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.ForwardRecord;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.Publication;
+import lnhub.protocol.channel.Receipt;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
@@ -50,6 +52,7 @@ public final class ChainEnd {
     /** HTLCs of the peer's that this end could be asked to fulfil, by id: those that are irrevocably committed. */
     public final Set<Long> committed = new HashSet<>();
     public final List<String> alerts = new ArrayList<>();
+    public final Set<Receipt> receipts = new LinkedHashSet<>();
     /** How a payee of this node answers an HTLC, if it does. */
     public Function<Effect.Deliver, Optional<Settlement>> payee = deliver -> Optional.empty();
     /** Hears of each effect before it is run, also of those that mean nothing here. */
@@ -249,6 +252,10 @@ public final class ChainEnd {
                 end.tell(new Command.SettleAcked(settle.origin()));
             }
             case Effect.Deliver deliver -> deliver(deliver);
+            case Effect.SendReceipt send -> {
+                receipts.add(send.receipt());
+                end.tell(new Command.ForwardsStored(List.of(send.receipt().htlcId())));
+            }
             case Effect.StoreForwards store -> end.tell(new Command.ForwardsStored(
                     store.forwards().stream().map(ForwardRecord::htlcId).toList()));
             default -> { }

@@ -16,6 +16,7 @@ import lnhub.protocol.channel.ForwardRecord;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Offer;
+import lnhub.protocol.channel.Receipt;
 import lnhub.protocol.channel.closing.EarlyShutdown;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -47,6 +48,7 @@ public final class Pair {
     public final ShortChannelId scid;
     /** Outcomes of payments, by number; a payment that no channel carries any more has none. */
     public final Map<Long, Settlement> outcomes = new HashMap<>();
+    public final List<Receipt> receipts = new ArrayList<>();
     /** Payments whose payee fails them. */
     public final Map<Long, FailureMessage> failures = new HashMap<>();
     public boolean announced = true;
@@ -308,6 +310,11 @@ public final class Pair {
             }
             case Effect.StoreForwards store -> Optional.of(new Command.ForwardsStored(
                     store.forwards().stream().map(ForwardRecord::htlcId).toList()));
+            case Effect.DelayFailure delay when !hold -> Optional.of(new Command.FailDelayed(delay.htlcId()));
+            case Effect.SendReceipt send -> {
+                receipts.add(send.receipt());
+                yield Optional.of(new Command.ForwardsStored(List.of(send.receipt().htlcId())));
+            }
             default -> Optional.empty();
         };
     }

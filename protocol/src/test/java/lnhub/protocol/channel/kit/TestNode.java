@@ -146,12 +146,13 @@ public final class TestNode {
     public Optional<Bytes> walletScript = Optional.empty();
     /** Whether the wallet does not say where it is paid. */
     public boolean walletIsSilent;
+    public Context.Capabilities capabilities = new Context.Capabilities(true, true);
 
     public Context context(ChannelRef ref) {
         return new Context(id, height, height + silentBlocks, followedSince, nowMs, nowMs, feeratePerKw, new Fees(),
                 CHAIN, policy, signing.apply(signer(ref)), new Key(), relay,
                 walletIsSilent ? Optional.empty() : walletScript.or(() -> Optional.of(closeScript(ref))),
-                cltvExpiryDelta, room);
+                cltvExpiryDelta, room, capabilities);
     }
 
     /** One estimate for six blocks to a week, unless that for a day is another one. */

@@ -156,7 +156,7 @@ public final class ScenarioChannel {
     }
 
     void toldUpstream(Settlement settlement, int block) {
-        if (settlement instanceof Settlement.Fulfilled(Bytes32 preimage, _)) {
+        if (settlement instanceof Settlement.Fulfilled(Bytes32 preimage, _, _)) {
             collected.putIfAbsent(Hashes.sha256(preimage.unsafeArray()), block);
         }
     }

@@ -29,6 +29,8 @@ final class Mailing {
                     new Origin.Forwarded(from, expiring.htlcId()), expiring.height()));
             case Effect.AskFloor ask -> mail(ask.incoming(), new Command.FloorAsked(from));
             case Effect.TellFloor told -> mail(told.outgoing(), new Command.FloorTold(from, told.floor()));
+            case Effect.DelayFailure delay -> mail(from, new Command.FailDelayed(delay.htlcId()));
+            case Effect.SendReceipt r -> note(from, effect);
             case Effect.Deliver d -> note(from, effect);
             case Effect.Hold h -> note(from, effect);
             case Effect.TellTaken t -> note(from, effect);

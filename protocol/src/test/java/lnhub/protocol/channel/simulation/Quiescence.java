@@ -143,7 +143,8 @@ final class Quiescence {
         node.entities.values().forEach(entity -> {
             Debts debts = ((Live) entity.state).funded().debts();
             if (!entity.link.acks().paid().containsAll(debts.upstream().keySet())
-                    || !entity.link.acks().stored().containsAll(debts.history().keySet())) {
+                    || !entity.link.acks().stored().containsAll(debts.history().keySet())
+                    || !node.hasAllReceipts(entity.ref())) {
                 Invariants.fail("every debt is paid", entity.ref() + " owes " + debts);
             }
         });

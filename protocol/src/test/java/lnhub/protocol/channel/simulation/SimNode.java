@@ -1,6 +1,7 @@
 package lnhub.protocol.channel.simulation;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.ForwardRecord;
 import lnhub.protocol.channel.HeldForward;
+import lnhub.protocol.channel.Receipt;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
@@ -85,6 +87,7 @@ public final class SimNode {
     /** Whether somebody outside decides what is forwarded. */
     boolean holding;
     private final Map<HtlcKey, Settlement> decided = new LinkedHashMap<>();
+    private final Map<HtlcKey, Receipt> receipts = new HashMap<>();
     private final Map<Bytes32, Payment> expected;
 
     /** @param expected every payment of the simulation by its hash */
@@ -137,6 +140,7 @@ public final class SimNode {
             case Effect.Deliver deliver when !answers.apply(deliver) -> { }
             case Effect.Deliver deliver -> mail.add(new Mail.ToChannel(note.ref(), new Command.Settle(
                     deliver.htlcId(), decide(note.ref(), deliver), Optional.empty())));
+            case Effect.SendReceipt send -> store(note.ref(), send.receipt());
             case Effect.Hold asked -> decide(asked.forward());
             case Effect.SettleUpstream settle -> {
                 payment(settle.origin()).settled(settle.settlement());
@@ -175,6 +179,21 @@ public final class SimNode {
             receivedMsat += deliver.amountMsat();
             return new Settlement.Fulfilled(Onions.preimage(payment.number));
         });
+    }
+
+    private void store(ChannelRef ref, Receipt receipt) {
+        Receipt known = receipts.putIfAbsent(new HtlcKey(ref, receipt.htlcId()), receipt);
+        if (known != null && !known.equals(receipt)) {
+            throw new AssertionError("a receipt changed from " + known + " to " + receipt);
+        }
+        mail.add(new Mail.ToChannel(ref, new Command.ForwardsStored(List.of(receipt.htlcId()))));
+    }
+
+    /** Whether each HTLC of this channel that the payee has fulfilled was reported as collected. */
+    boolean hasAllReceipts(ChannelRef ref) {
+        return decided.entrySet().stream().filter(each -> each.getKey().equals(new HtlcKey(ref, each.getKey().id()))
+                && each.getValue().isFulfilled()).map(each -> receipts.get(each.getKey()))
+                .allMatch(receipt -> receipt != null && receipt.collected());
     }
 
     private void store(ChannelRef ref, List<ForwardRecord> forwards) {
