@@ -97,7 +97,7 @@ record SpliceNegotiation(Normal state, Context context) {
                     turn = turn.next().receive(new TxComplete(channelId(), TlvStream.EMPTY));
                 }
                 attempt(link, terms, remoteKey(), turn.result().get(), request.name());
-                return Optional.empty();
+                return SpliceRules.tooDear(funded(), request, turn.result().get().feeSat(), context);
             } catch (NegotiationFailure refused) {
                 return Optional.of(refused.getMessage());
             }

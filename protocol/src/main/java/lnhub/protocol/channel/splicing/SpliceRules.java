@@ -9,6 +9,7 @@ import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.candidates.PendingSplice;
 import lnhub.protocol.channel.candidates.SpliceAttempt;
+import lnhub.protocol.channel.candidates.SpliceRequest;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.commitment.Tally;
@@ -17,10 +18,12 @@ import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.channel.limits.CrossingBuffer;
 import lnhub.protocol.channel.limits.Limits;
 import lnhub.protocol.channel.limits.Reserves;
+import lnhub.protocol.interactivetx.Contribution;
 import lnhub.protocol.interactivetx.NegotiationFailure;
 import lnhub.protocol.interactivetx.Owner;
 import lnhub.protocol.interactivetx.SharedTransaction;
 import lnhub.protocol.interactivetx.TxTerms;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.transactions.Truc;
 
 /** Which splices we propose and accept. Each method names the cause of a refusal, for the operator and the peer. */
@@ -99,6 +102,26 @@ public final class SpliceRules {
     private static Optional<String> tooCheap(int feeratePerKw, long leastPerKw, String purpose) {
         return refuse(feeratePerKw < leastPerKw, "a feerate of " + feeratePerKw + " sat/kw is too low " + purpose
                 + ": it takes " + leastPerKw + " sat/kw (" + Math.ceilDiv(leastPerKw, 250) + " sat/vB)");
+    }
+
+    /**
+     * Whether a splice of ours would pay as much in fees as it moves. A pending one blocks the mutual close, so it may
+     * always be raised to the next block's feerate, or replaced by one that moves nothing.
+     */
+    static Optional<String> tooDear(Funded funded, SpliceRequest request, long feeSat, Context context) {
+        Contribution ours = request.contribution();
+        long movedSat = ours.inputs().isEmpty() ? ours.outputs().stream().mapToLong(TransactionOutput::amountSat).sum()
+                : !request.replaces() ? ours.sat()
+                : funded.splices().attempts().getLast().funding().splicedSat().localSat()
+                        - funded.funding().splicedSat().localSat();
+        long neededPerKw = request.replaces() ? context.feerates().feerateWithin(1) : 0;
+        if (movedSat == 0 || feeSat < movedSat || request.feeratePerKw() <= neededPerKw) {
+            return Optional.empty();
+        }
+        long highest = Math.max(neededPerKw, (movedSat - 1) * request.feeratePerKw() / feeSat) / 250;
+        return Optional.of("the fee of " + feeSat + " sat would be at least as much as the " + movedSat + " sat that"
+                + " the splice moves: " + (highest == 0 ? "no feerate would do"
+                        : "the highest feerate that would do is " + highest + " sat/vB"));
     }
 
     /** Whether a side takes out more than it has. */
