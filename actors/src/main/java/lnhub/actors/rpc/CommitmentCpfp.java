@@ -1,8 +1,11 @@
 package lnhub.actors.rpc;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.FeeInput;
@@ -28,6 +31,17 @@ record CommitmentCpfp(int version, long weight, long feeSat) {
     static List<FeeInput> utxos(OnChain state, List<FeeInput> free) {
         return Stream.concat(free.stream(), state.claims().stream().flatMap(claim -> claim.coins().stream()))
                 .distinct().toList();
+    }
+
+    /**
+     * What the commitment can bring us: our balance after its fee, and all HTLCs. Empty where that is unknown or dust:
+     * who pays for such a one wants the channel ended.
+     */
+    OptionalLong stakeSat(OnChain state) {
+        Commitments commitments = state.funded().commitments();
+        long htlcsMsat = commitments.received().htlcs().stream().mapToLong(Htlc::amountMsat).sum();
+        long sat = (commitments.localMsat() + htlcsMsat) / 1000 - (commitments.params().funder() ? feeSat : 0);
+        return state.lost() || sat < DUST_LIMIT_SAT ? OptionalLong.empty() : OptionalLong.of(sat);
     }
 
     /** Of the package, with the number of UTXOs that gets furthest. */

@@ -275,7 +275,7 @@ final class TransactionCalls implements TransactionApi {
             ShownChannel closing = found.filter(TransactionCalls::waitsForABlock).orElseThrow(() ->
                     Refusals.precondition("no transaction of this channel waits for a block that we could pay for"));
             if (closing.state() instanceof OnChain forced) {
-                forced.transaction().ifPresent(commitment -> requireReach(CommitmentCpfp.of(forced, commitment),
+                forced.transaction().ifPresent(commitment -> requireReach(forced, CommitmentCpfp.of(forced, commitment),
                         CommitmentCpfp.utxos(forced, free.forClaims()), haste));
             }
             CompletionStage<?> possible = closing.state() instanceof Closing agreed ? requireChild(agreed, haste)
@@ -285,9 +285,17 @@ final class TransactionCalls implements TransactionApi {
     }
 
     /** A child that cannot reach the feerate would spend its whole budget, and leave the commitment waiting. */
-    private static void requireReach(CommitmentCpfp cpfp, List<FeeInput> utxos, Command.Hasten haste) {
+    private static void requireReach(OnChain forced, CommitmentCpfp cpfp, List<FeeInput> utxos, Command.Hasten haste) {
+        boolean walletReaches = cpfp.highestPerKw(utxos, Long.MAX_VALUE) >= haste.feeratePerKw();
+        cpfp.stakeSat(forced).ifPresent(stakeSat -> {
+            if (walletReaches && cpfp.highestPerKw(utxos, stakeSat - 1) < haste.feeratePerKw()) {
+                throw Refusals.precondition("nothing was paid, since the fee would be at least as much as the "
+                        + stakeSat + " sat that the close brings us: "
+                        + SpendingLimits.highest(cpfp.highestPerKw(utxos, stakeSat - 1)));
+            }
+        });
         requireReach(haste, cpfp.highestPerKw(utxos, haste.budgetSat()),
-                cpfp.highestPerKw(utxos, Long.MAX_VALUE) >= haste.feeratePerKw() ? "allow more (budget)"
+                walletReaches ? "allow more (budget)"
                         : "the wallet's confirmed UTXOs pay for no more within the limit on inputs, so deposit more, or"
                                 + " merge small ones with \"hub wallet consolidate\"");
     }

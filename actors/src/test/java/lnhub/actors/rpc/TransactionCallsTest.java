@@ -395,6 +395,17 @@ class TransactionCallsTest {
                 told);
     }
 
+    /** Our balance is 900,000 sat, and commitment and child weigh 1,188. */
+    @Test
+    void aBumpThatCostsAllThatTheCloseBringsIsRefused() throws Exception {
+        Bytes commitment = Bytes.fromHex(RAW.toHex().replace("a086010000000000", "40420f0000000000"));
+        hub.show(1, hub.show(1, TestStates.normal(1)).apply(new Event.ForceCloseStarted("asked", commitment)));
+        hub.wallet.holds(1, 5_000_000, FakeSigner.SCRIPT);
+
+        assertRefused(transactions.hastenClose(TestStates.funding(1), 800_000, 2_000_000), Code.FAILED_PRECONDITION,
+                "900000 sat that the close brings us: the highest feerate that would do is 3030 sat/vB");
+    }
+
     /** Its parent pays 100 sat, and the two weigh 773. */
     @Test
     void aChildThatWouldCostTooMuchIsRefusedWithTheHighestFeerate() {
