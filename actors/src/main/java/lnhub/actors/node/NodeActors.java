@@ -53,6 +53,7 @@ import lnhub.actors.channel.ChannelServices;
 import lnhub.actors.channel.LocalChannelEntities;
 import lnhub.actors.channel.OnionKey;
 import lnhub.actors.channel.SpliceLeases;
+import lnhub.actors.cluster.Failovers;
 import lnhub.actors.cluster.KnownHomes;
 import lnhub.actors.cluster.Moves;
 import lnhub.actors.cluster.OldestMember;
@@ -410,7 +411,8 @@ public final class NodeActors {
                         Runtime.getRuntime().maxMemory()).beside(tables.unconfirmed()),
                 zeroFee, MAX_OPENING_PER_PEER, MAX_CHANNELS_PER_PEER, settings.clock(), Awakening.WITHIN,
                 awakening::ofPeer, feeds.peers()::tell, directory::needsPeer, permanentPeers::addresses,
-                new HtlcDeadlines(settings.channels(), outside.view()::height)::isNear);
+                new HtlcDeadlines(settings.channels(), outside.view()::height)::isNear,
+                new Failovers(system, settings.clock())::isUnderWay);
         sharding.init(PlacedById.place(system, Entity.of(Entities.PEER, entity ->
                 PeerEntity.create(PublicKey.fromHex(entity.getEntityId()), services, entities,
                         self -> entity.getShard().tell(new ClusterSharding.Passivate<>(self)))), moves));

@@ -31,11 +31,12 @@ import lnhub.protocol.units.ChannelRef;
  * @param needsPeer whether a channel has HTLCs and no connection
  * @param permanent where to dial a peer that is kept connected even without a channel; empty for any other
  * @param nearDeadline see {@link HtlcDeadlines}
+ * @param failingOver see {@link lnhub.actors.cluster.Failovers}
  */
 public record PeerServices(Transport transport, Wallet wallet,
         Function<PublicKey, List<PeerCommand.Address>> announced, Supplier<Bytes32> random, Openings openings,
         ZeroFeeOpenings zeroFee, int maxOpening, int maxChannels, InstantSource clock, Duration awakeWithin,
         Function<PublicKey, BooleanSupplier> allAwake, Consumer<PeerPresence> presence,
         Predicate<ChannelRef> needsPeer, Function<PublicKey, List<PeerCommand.Address>> permanent,
-        Predicate<ChannelState> nearDeadline) {
+        Predicate<ChannelState> nearDeadline, BooleanSupplier failingOver) {
 }

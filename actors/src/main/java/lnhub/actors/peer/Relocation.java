@@ -107,6 +107,10 @@ final class Relocation {
         if (!elsewhere || channels.isEmpty() || services.clock().instant().isBefore(pausedUntil)) {
             return false;
         }
+        // Its channels have been down for seconds already, and a move can take as long again.
+        if (services.failingOver().getAsBoolean()) {
+            return false;
+        }
         // A dial through Tor takes longer than the peer should be kept waiting.
         List<PeerCommand.Address> direct = addresses.get().stream()
                 .filter(address -> services.transport().route(address.host()) == Transport.Route.DIRECT).toList();

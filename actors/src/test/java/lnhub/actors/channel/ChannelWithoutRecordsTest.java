@@ -48,7 +48,7 @@ class ChannelWithoutRecordsTest extends ChannelEntityFixture {
         Openings openings = new Openings(null, wallet::closingScript, directory, node -> false, clock, Long.MAX_VALUE);
         peer = kit.spawn(PeerEntity.create(TestStates.params(1).remoteNodeId(), new PeerServices(null, wallet,
                 node -> List.of(), () -> ID, openings, null, 8, 100, clock, Duration.ZERO, _ -> () -> true,
-                presence -> { }, _ -> false, _ -> List.of(), _ -> false), entities, idle -> { }));
+                presence -> { }, _ -> false, _ -> List.of(), _ -> false, () -> false), entities, idle -> { }));
         peer.tell(new PeerCommand.Register(REF, ID));
         assertThat(channels()).isOne();
     }

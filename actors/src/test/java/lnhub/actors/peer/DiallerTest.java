@@ -129,7 +129,7 @@ class DiallerTest {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             Dialler dialler = new Dialler(PEER, new PeerServices(network, null, node -> announced, () -> ANY, null,
                     null, 8, 8, () -> now, Duration.ZERO, _ -> () -> true, presence -> { },
-                    _ -> hasHtlcs.getAsBoolean(), _ -> List.of(), _ -> false), context, timers);
+                    _ -> hasHtlcs.getAsBoolean(), _ -> List.of(), _ -> false, () -> false), context, timers);
             dialler.lost();
             return Behaviors.receiveMessage(message -> {
                 switch (message) {

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import lnhub.actors.acceptor.Verdict;
+import lnhub.actors.cluster.Failovers;
 import lnhub.actors.cluster.TestClusters;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.messages.ChannelCommand;
@@ -83,6 +84,7 @@ abstract class PeerFixture {
     private final Openings openings = new Openings((opener, message) -> verdict, () -> script.get(), channels,
             node -> false, clock, Long.MAX_VALUE);
     ZeroFeeOpenings zeroFee = new ZeroFeeOpenings(() -> false, () -> 0, () -> 0, wallet::balance);
+    Failovers failovers;
     ActorRef<PeerCommand> peer;
 
     /** For a journal that is not in memory. */
@@ -95,6 +97,7 @@ abstract class PeerFixture {
     void start() throws Exception {
         system = TestClusters.ofOne(database());
         kit = ActorTestKit.create(system);
+        failovers = new Failovers(system, clock);
         channel = kit.createTestProbe();
         connection = kit.createTestProbe();
         dialled = kit.createTestProbe();
@@ -156,7 +159,8 @@ abstract class PeerFixture {
         };
         return kit.spawn(PeerEntity.create(nodeId, new PeerServices(nowhere, wallet, node -> announced, this::random,
                 openings, zeroFee, 8, 100, clock, awakeWithin, _ -> () -> allAwake, presence::add, channels::needsPeer,
-                _ -> permanent, new HtlcDeadlines(ChannelPolicy.DEFAULT, () -> height)::isNear),
+                _ -> permanent, new HtlcDeadlines(ChannelPolicy.DEFAULT, () -> height)::isNear,
+                failovers::isUnderWay),
                 new Entities(ClusterSharding.get(system)), passivated.ref()::tell));
     }
 

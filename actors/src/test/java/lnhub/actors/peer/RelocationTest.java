@@ -6,11 +6,16 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.javadsl.Adapter;
+import akka.cluster.ClusterEvent.MemberDowned;
+import akka.cluster.MemberStatus;
+import akka.cluster.typed.Cluster;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import lnhub.actors.cluster.Failovers;
 import lnhub.actors.cluster.TestClusters;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
@@ -118,6 +123,21 @@ class RelocationTest extends PeerFixture {
 
         assertThat(channel.expectMessageClass(ChannelCommand.PeerConnected.class, SOON).connection())
                 .as("the first connection that the channel is told of").isEqualTo(local.ref());
+    }
+
+    @Test
+    void aConnectionThatArrivesDuringAFailoverIsUsedAtOnce() {
+        MemberDowned downed = new MemberDowned(
+                Cluster.get(otherProcess.system()).selfMember().copy(MemberStatus.down()));
+        channel.awaitAssert(SOON, () -> {
+            Adapter.toClassic(kit.system()).eventStream().publish(downed);
+            return assertThat(failovers.isUnderWay()).isTrue();
+        });
+
+        isTakenElsewhereWithoutAProbe();
+
+        later = Failovers.DURATION.multipliedBy(2);
+        isSentAway();
     }
 
     @Test
