@@ -90,7 +90,7 @@ final class NodeAssembly {
         PublicKey nodeId = actors.nodeId();
         List<String> hosts = settings.addresses().isEmpty() ? List.of(NodeFile.text(lightning)) : settings.addresses();
         NodeApi api = actors.api(new NodeFacts(nodeId, VERSION, settings.network(), network, settings.chainHash(),
-                hosts.stream().map(host -> nodeId + "@" + host).toList(), actors::features, settings.channels(),
+                hosts.stream().map(host -> nodeId + "@" + host).toList(), actors.features(), settings.channels(),
                 settings.clock()), keptBackup, stop, towers);
         actors.startFeeEngine(api);
         return api;

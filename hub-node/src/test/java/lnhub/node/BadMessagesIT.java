@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.peer.InitMessages;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
@@ -164,7 +163,7 @@ class BadMessagesIT {
     @Test
     void anotherChainEndsTheConnection() {
         TestPeer peer = hostile.stranger().handshake(hostile.hub);
-        peer.send(new Init(InitMessages.OURS, List.of(UNKNOWN), TlvStream.EMPTY));
+        peer.send(new Init(TestPeer.FEATURES, List.of(UNKNOWN), TlvStream.EMPTY));
         expectWarningAndEnd(peer, Bytes32.ZEROES, "networks");
     }
 
@@ -172,7 +171,7 @@ class BadMessagesIT {
     void unknownCompulsoryFeaturesEndTheConnection() {
         for (int bit : new int[] {64, 100, 5_000}) {
             TestPeer peer = hostile.stranger().handshake(hostile.hub);
-            peer.send(new Init(InitMessages.OURS.or(Features.of(bit)), List.of(TestPeer.CHAIN), TlvStream.EMPTY));
+            peer.send(new Init(TestPeer.FEATURES.or(Features.of(bit)), List.of(TestPeer.CHAIN), TlvStream.EMPTY));
             expectWarningAndEnd(peer, Bytes32.ZEROES, "bit " + bit);
         }
     }
@@ -180,7 +179,7 @@ class BadMessagesIT {
     @Test
     void unknownOptionalFeaturesAreIgnored() {
         TestPeer peer = hostile.stranger().handshake(hostile.hub);
-        peer.send(new Init(InitMessages.OURS.or(Features.of(101, 5_001)), List.of(TestPeer.CHAIN), TlvStream.EMPTY));
+        peer.send(new Init(TestPeer.FEATURES.or(Features.of(101, 5_001)), List.of(TestPeer.CHAIN), TlvStream.EMPTY));
         peer.expectAlive();
     }
 
@@ -190,7 +189,7 @@ class BadMessagesIT {
         peer.send(new Ping(1, 0));
         expectWarningAndEnd(peer, Bytes32.ZEROES, "ping before init");
         peer = hostile.connected();
-        peer.send(new Init(InitMessages.OURS, List.of(TestPeer.CHAIN), TlvStream.EMPTY));
+        peer.send(new Init(TestPeer.FEATURES, List.of(TestPeer.CHAIN), TlvStream.EMPTY));
         expectWarningAndEnd(peer, Bytes32.ZEROES, "second init");
     }
 

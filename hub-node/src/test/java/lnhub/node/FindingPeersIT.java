@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import lnhub.actors.messages.PeerCommand;
-import lnhub.actors.peer.InitMessages;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
 import lnhub.node.command.Hub;
@@ -74,7 +73,7 @@ class FindingPeersIT {
         }
 
         private Transport.Inbound greet(PeerConnection connection) {
-            connection.send(new Init(InitMessages.OURS, List.of(), TlvStream.EMPTY));
+            connection.send(new Init(TestPeer.FEATURES, List.of(), TlvStream.EMPTY));
             return this;
         }
 

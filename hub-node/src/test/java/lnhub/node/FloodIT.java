@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import lnhub.actors.peer.InitMessages;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
@@ -80,7 +79,7 @@ class FloodIT {
     void whoDoesNotReadIsCutOff() throws Exception {
         TestPeer peer = hostile.stranger().handshake(hostile.hub);
         peer.stopReading();
-        peer.send(new Init(InitMessages.OURS, List.of(TestPeer.CHAIN), TlvStream.EMPTY));
+        peer.send(new Init(TestPeer.FEATURES, List.of(TestPeer.CHAIN), TlvStream.EMPTY));
         byte[] ping = MessageCodec.encode(new Ping(65_531, 0));
         long asked = 0;
         try {

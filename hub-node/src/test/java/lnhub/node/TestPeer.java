@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 import javax.crypto.AEADBadTagException;
 import lnhub.actors.channel.OnionKey;
 import lnhub.actors.peer.InitMessages;
@@ -60,6 +61,10 @@ import lnhub.protocol.wire.Warning;
  * channels that are opened to it, shows a test what it hears, and sends whatever bytes a test wants.
  */
 final class TestPeer implements AutoCloseable {
+    /** The hub's, but for simple close, splices and peer storage, which this peer does not speak. */
+    static final Features FEATURES = Features.of(IntStream.range(0, 8 * InitMessages.OURS.bits().length())
+            .filter(InitMessages.OURS::isSet).filter(bit -> !List.of(Features.SIMPLE_CLOSE, Features.QUIESCE,
+                    Features.SPLICE, Features.PROVIDE_STORAGE).contains(bit - 1)).toArray());
     static final Bytes32 CHAIN = Networks.REGTEST.chainHash();
     private static final int CONNECT_MS = 20_000;
     private static final int PER_KW = 1_000;
@@ -195,7 +200,7 @@ final class TestPeer implements AutoCloseable {
     }
 
     private void greet() {
-        send(new Init(InitMessages.OURS, List.of(CHAIN), TlvStream.EMPTY));
+        send(new Init(FEATURES, List.of(CHAIN), TlvStream.EMPTY));
         if (channel != null) {
             channel.run(new Command.Connected(TestChannel.FEATURES));
         }

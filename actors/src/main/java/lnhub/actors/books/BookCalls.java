@@ -59,16 +59,6 @@ public final class BookCalls implements BooksApi {
         this.export = new BookExport(services.tables());
     }
 
-    private <T> CompletionStage<T> ask(Questions.Question<T> question) {
-        return blocking.ask(() -> {
-            if (!keeper.isAllowed()) {
-                throw Refusals.precondition("the books begin when the upgrade is committed: "
-                        + "hub cluster commit-version");
-            }
-            return question.ask();
-        });
-    }
-
     /** A transaction has its block's time, which may be up to two hours ahead of ours. */
     private LocalDate lastDay() throws SQLException {
         LocalDate today = BookSums.date(keeper.now().ms());
@@ -79,7 +69,7 @@ public final class BookCalls implements BooksApi {
     public CompletionStage<Report> report(Optional<LocalDate> from, Optional<LocalDate> to) {
         Refusals.check(from.isEmpty() || to.isEmpty() || !to.get().isBefore(from.get()),
                 "the period ends before it begins");
-        return ask(() -> {
+        return blocking.ask(() -> {
             boolean complete = keeper.catchUp(CATCH_UP_WITHIN);
             LocalDate lastDay = lastDay();
             LocalDate last = to.filter(lastDay::isAfter).orElse(lastDay);
@@ -123,7 +113,7 @@ public final class BookCalls implements BooksApi {
 
     @Override
     public CompletionStage<List<Totals>> totalsSince(List<LocalDate> days) {
-        return ask(() -> {
+        return blocking.ask(() -> {
             keeper.catchUp(Duration.ZERO);
             LocalDate end = lastDay().plusDays(1);
             LocalDate first = books.sums().firstDay(LocalDate.EPOCH).orElse(end).withDayOfMonth(1);
@@ -138,7 +128,7 @@ public final class BookCalls implements BooksApi {
 
     @Override
     public CompletionStage<List<Day>> days(Set<Account> accounts, LocalDate from, LocalDate to) {
-        return ask(() -> days(books.sums().of(accounts, from, to.plusDays(1))));
+        return blocking.ask(() -> days(books.sums().of(accounts, from, to.plusDays(1))));
     }
 
     private static List<Day> days(List<BookSums.Day> rows) {
@@ -147,7 +137,7 @@ public final class BookCalls implements BooksApi {
 
     @Override
     public CompletionStage<Page<Entry>> entries(long fromMs, long toMs, boolean summed) {
-        return ask(() -> {
+        return blocking.ask(() -> {
             requireComplete();
             BookExport.Slice<Entry> slice = export.entries(fromMs, toMs, summed);
             return page(slice.lines(), slice, toMs,
@@ -157,7 +147,7 @@ public final class BookCalls implements BooksApi {
 
     @Override
     public CompletionStage<Page<Day>> dailySums(long fromMs, long toMs) {
-        return ask(() -> {
+        return blocking.ask(() -> {
             requireComplete();
             BookExport.Slice<BookSums.Day> slice = export.days(fromMs, toMs);
             return page(days(slice.lines()), slice, toMs, slice.lines().stream().map(BookSums.Day::account));
@@ -181,7 +171,7 @@ public final class BookCalls implements BooksApi {
 
     @Override
     public CompletionStage<Check> check() {
-        return ask(() -> null).thenCompose(_ -> audit()).thenCompose(result -> blocking.ask(() ->
+        return blocking.ask(() -> null).thenCompose(_ -> audit()).thenCompose(result -> blocking.ask(() ->
                 new Check(result.accounts(), result.differences(), readNames(), warnings(true))));
     }
 
@@ -197,7 +187,7 @@ public final class BookCalls implements BooksApi {
     public CompletionStage<Deleted> deleteForwards(Instant before) {
         Refusals.check(!before.isAfter(Instant.ofEpochMilli(keeper.now().ms()).minus(LEAST_KEPT).plusSeconds(1)),
                 "forwards of the last hour cannot be deleted");
-        return ask(() -> {
+        return blocking.ask(() -> {
             long beforeMs = Math.max(0, before.toEpochMilli());
             ForwardingHistory.Totals gone = services.tables().history().totals(0, beforeMs);
             books.retention().keepFrom(beforeMs);

@@ -43,8 +43,7 @@ public final class BookUpkeep {
     public void start() {
         services.channels().all().stateChanges().listen(this::keepAliasAtClose);
         Reconciler.every(services.system(), PAUSE, "keep the books", () ->
-                OldestMember.isSelf(services.system()) && keeper.isAllowed() ? run()
-                        : CompletableFuture.completedFuture(null));
+                OldestMember.isSelf(services.system()) ? run() : CompletableFuture.completedFuture(null));
     }
 
     /** The next round may be too late, where blocks come fast. If this write fails, that round tries again. */

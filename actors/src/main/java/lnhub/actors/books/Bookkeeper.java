@@ -22,18 +22,14 @@ public final class Bookkeeper {
     private final PaymentBookings payments;
     private final ChainBookings chain;
     private final Supplier<BookChannels.Now> now;
-    private final BooleanSupplier isCommitted;
     /** Two threads would only do the same work. */
     private final ReentrantLock working = new ReentrantLock(true);
 
-    /** @param isCommitted whether no process of a release without books can run any more */
-    public Bookkeeper(Tables tables, Chain blocks, PaymentBookings payments, Supplier<BookChannels.Now> now,
-            BooleanSupplier isCommitted) {
+    public Bookkeeper(Tables tables, Chain blocks, PaymentBookings payments, Supplier<BookChannels.Now> now) {
         this.tables = tables;
         this.payments = payments;
         this.chain = new ChainBookings(tables.transactions(), tables.books(), new BlockTimes(blocks));
         this.now = now;
-        this.isCommitted = isCommitted;
     }
 
     BookChannels.Now now() {
@@ -42,10 +38,6 @@ public final class Bookkeeper {
 
     ChainBookings chain() {
         return chain;
-    }
-
-    boolean isAllowed() {
-        return isCommitted.getAsBoolean();
     }
 
     /**

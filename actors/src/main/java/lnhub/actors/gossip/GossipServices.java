@@ -33,7 +33,7 @@ import lnhub.routing.gossip.GossipRules;
  * @param isOurs whether a channel of ours has this id, even one that has not woken up
  * @param store where the graph outlasts a stop
  */
-public record GossipServices(NodeSigner signer, GossipRules rules, Supplier<Features> features,
+public record GossipServices(NodeSigner signer, GossipRules rules, Features features,
         Supplier<NodePortrait> portrait, Chain chain, Clock clock, GossipLimits limits, Executor judges,
         GraphView graph,
         UnaryOperator<ShortChannelId> channelIds, BooleanSupplier mayBeReplaced, Predicate<ShortChannelId> isOurs,
@@ -49,7 +49,7 @@ public record GossipServices(NodeSigner signer, GossipRules rules, Supplier<Feat
     public GossipServices(NodeSigner signer, GossipRules rules, Features features, Supplier<NodePortrait> portrait,
             Chain chain, Clock clock, GossipLimits limits, Executor judges, GraphView graph,
             UnaryOperator<ShortChannelId> channelIds, BooleanSupplier mayBeReplaced) {
-        this(signer, rules, () -> features, portrait, chain, clock, limits, judges, graph, channelIds, mayBeReplaced,
+        this(signer, rules, features, portrait, chain, clock, limits, judges, graph, channelIds, mayBeReplaced,
                 id -> false, Optional.empty());
     }
 

@@ -53,7 +53,7 @@ final class OwnNode {
     /** A newer one. */
     NodeAnnouncement again() {
         lastTimestamp = LocalGossip.nextTimestamp(lastTimestamp, services.nowSeconds());
-        return LocalGossip.nodeAnnouncement(services.signer(), services.features().get(), services.rgbColor(),
+        return LocalGossip.nodeAnnouncement(services.signer(), services.features(), services.rgbColor(),
                 services.alias(), services.addresses(), lastTimestamp);
     }
 
@@ -80,7 +80,7 @@ final class OwnNode {
     }
 
     private boolean saysTheSame(NodeAnnouncement known) {
-        return known.features().equals(services.features().get()) && known.rgbColor().equals(services.rgbColor())
+        return known.features().equals(services.features()) && known.rgbColor().equals(services.rgbColor())
                 && known.alias().equals(services.alias()) && known.addresses().equals(services.addresses());
     }
 

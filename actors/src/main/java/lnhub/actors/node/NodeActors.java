@@ -264,10 +264,9 @@ public final class NodeActors {
         new LedgerBackfill(outside.database(), codec).run();
         this.ledger = ledger(codec);
         InvoiceIssuer issuer = new InvoiceIssuer(settings.network(), nodeSigner, secrets);
-        Offers.Store ownOffers = new Offers.Store(new OwnOffers(outside.database()), tables.blocking(),
-                () -> AkkaKryoSerializer.registry(system).clusterVersion().allows(2));
+        Offers.Store ownOffers = new Offers.Store(new OwnOffers(outside.database()), tables.blocking());
         this.offerInvoices = new OfferInvoices(seed.secret("invoices of offers on " + settings.chainHash()), issuer,
-                () -> AkkaKryoSerializer.registry(system).clusterVersion().allows(2), ownOffers);
+                ownOffers);
         this.invoices = Invoices.start(system, issuer,
                 this::tell, settings.clock(), new PartlyCollectedInvoices(ledger.invoiced(),
                         new PaymentBookings(outside.database(), codec), tables.blocking()),
@@ -361,10 +360,9 @@ public final class NodeActors {
         feeds.payments().tell(payment);
     }
 
-    /** What this node offers in init and node_announcement; it grows when a cluster version is committed. */
+    /** What this node offers in init and node_announcement. */
     public Features features() {
-        return InitMessages.offered(AkkaKryoSerializer.registry(system).clusterVersion(),
-                settings.zeroFeeCommitments());
+        return InitMessages.offered(settings.zeroFeeCommitments());
     }
 
     private GossipServices gossipServices(KryoCodec codec) throws SQLException {
@@ -373,7 +371,7 @@ public final class NodeActors {
         return new GossipServices(nodeSigner,
                 GossipRules.standard(settings.chainHash(), nodeId)
                         .withConfirmations(settings.channels().announceDepth()),
-                this::features, portrait::now, outside.chain(), settings.clock(),
+                features(), portrait::now, outside.chain(), settings.clock(),
                 GossipLimits.standard().with(interval, interval.multipliedBy(10)),
                 system.dispatchers().lookup(BLOCKING), graph, id -> directory.idOf(id), outside.mayBeReplaced(),
                 id -> atStart.contains(id) || directory.get(id).isPresent(),
@@ -476,10 +474,9 @@ public final class NodeActors {
     }
 
     private Transport.Inbound greet(PeerConnection connection) {
-        Features offered = features();
-        ConnectionServices services = new ConnectionServices(offered, settings.chainHash(), gossip,
+        ConnectionServices services = new ConnectionServices(features(), settings.chainHash(), gossip,
                 settings.heartbeat(), peerConnections, localEntities.waking()::connected, Optional.of(onionMessages),
-                offered.supports(Features.PROVIDE_STORAGE) ? Optional.of(peerStorage) : Optional.empty());
+                Optional.of(peerStorage));
         // Whoever remembers an actor that has ended keeps what it was made with: that must not be the connection.
         AtomicReference<PeerConnection> once = new AtomicReference<>(connection);
         ActorRef<ConnectionCommand> actor = system.systemActorOf(
@@ -535,8 +532,7 @@ public final class NodeActors {
         KryoRegistry registry = AkkaKryoSerializer.registry(system);
         Bookkeeper keeper = new Bookkeeper(tables, outside.chain(),
                 new PaymentBookings(outside.database(), new KryoCodec(registry)),
-                () -> new BookChannels.Now(settings.clock().millis(), outside.view().height()),
-                () -> registry.clusterVersion().allows(2));
+                () -> new BookChannels.Now(settings.clock().millis(), outside.view().height()));
         Questions blocking = new Questions(system.dispatchers().lookup(BOOKS));
         BooksApi books = new BookCalls(services, keeper, blocking);
         new BookUpkeep(services, keeper, books, blocking, settings.keepForwards()).start();

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import lnhub.actors.invoice.InvoiceIssuer;
 import lnhub.actors.invoice.NewInvoice;
 import lnhub.actors.invoice.StoredInvoice;
@@ -28,9 +27,8 @@ import lnhub.protocol.wire.WireWriter;
  * invoice that this node has made.
  *
  * @param key the same in all processes
- * @param inParts whether all processes can take a payment in parts
  */
-public record OfferInvoices(Bytes32 key, InvoiceIssuer issuer, BooleanSupplier inParts, Offers.Store store) {
+public record OfferInvoices(Bytes32 key, InvoiceIssuer issuer, Offers.Store store) {
     /** Paid invoices are stored: strangers could fill the disk for less. */
     static final long LEAST_MSAT = 1_000;
     private static final int FINAL_CLTV_DELTA = 80;
@@ -49,7 +47,7 @@ public record OfferInvoices(Bytes32 key, InvoiceIssuer issuer, BooleanSupplier i
                 .bytes(Bolt12Invoice.description(request.offer(), MAX_MEMO_BYTES).getBytes(StandardCharsets.UTF_8))
                 .toBytes();
         return issuer.signer().signBolt12Invoice(Bolt12Invoice.unsigned(request, paths.apply(pathId, FINAL_CLTV_DELTA),
-                inParts.getAsBoolean() ? Features.of(Features.BASIC_MPP + 1) : Features.EMPTY,
+                Features.of(Features.BASIC_MPP + 1),
                 nowSeconds, Hashes.sha256(preimage(pathId).unsafeArray()), amountMsat, issuer.signer().nodeId()));
     }
 

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import lnhub.actors.Questions;
 import lnhub.actors.api.OfferApi;
 import lnhub.actors.news.Feed;
@@ -57,8 +56,7 @@ public final class Offers implements OfferApi {
     /** Each answer may cost a search of the graph. */
     private final Allowance answers = new Allowance(50, 10);
 
-    /** @param isCommitted whether every process looks up if an offer is disabled */
-    public record Store(OwnOffers table, Questions blocking, BooleanSupplier isCommitted) {
+    public record Store(OwnOffers table, Questions blocking) {
     }
 
     /** @param key that seals offers; the same in all processes, and not that of the invoices */
@@ -184,10 +182,6 @@ public final class Offers implements OfferApi {
 
     @Override
     public CompletionStage<Own> disable(String offer) {
-        if (!store.isCommitted.getAsBoolean()) {
-            throw Refusals.precondition("offers can be disabled once the upgrade is committed: "
-                    + "hub cluster commit-version");
-        }
         boolean byId = offer.strip().matches("[0-9a-fA-F]{64}");
         Refusals.check(byId || decode(offer).own(), "another node has made this offer");
         return store.blocking.ask(() -> {

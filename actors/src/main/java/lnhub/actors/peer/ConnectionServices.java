@@ -19,7 +19,7 @@ import lnhub.protocol.wire.Init;
  * @param turn runs what it is given, in any thread, when this peer's channels may hear of the connection; what it
  *     returns is to be run when they have, or it has ended
  * @param onionMessages empty: they are dropped
- * @param storage empty while option_provide_storage is not offered
+ * @param storage empty: the messages of peer storage are dropped
  */
 public record ConnectionServices(Features features, Bytes32 chainHash, ActorRef<GossipCommand> gossip,
         Duration heartbeat, Connections connections, BiFunction<PublicKey, Runnable, Runnable> turn,

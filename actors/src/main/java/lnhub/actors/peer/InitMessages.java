@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
-import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.Init;
@@ -26,10 +25,7 @@ public final class InitMessages {
             Features.PAYMENT_SECRET, Features.BASIC_MPP + 1, Features.LARGE_CHANNELS + 1, Features.ANCHORS + 1,
             Features.SHUTDOWN_ANYSEGWIT + 1, Features.CHANNEL_TYPE, Features.PAYMENT_METADATA + 1,
             Features.ROUTE_BLINDING + 1, Features.ATTRIBUTION_DATA + 1, Features.ONION_MESSAGES + 1,
-            Features.SCID_ALIAS + 1, Features.ZEROCONF + 1);
-
-    /** Features whose messages or stored forms a process of the release before could not read. */
-    private static final Features SINCE_VERSION_2 = Features.of(Features.SIMPLE_CLOSE + 1, Features.QUIESCE + 1,
+            Features.SCID_ALIAS + 1, Features.ZEROCONF + 1, Features.SIMPLE_CLOSE + 1, Features.QUIESCE + 1,
             Features.SPLICE + 1, Features.PROVIDE_STORAGE + 1);
 
     /** Four times as far as any feature of a real node lies. */
@@ -38,10 +34,9 @@ public final class InitMessages {
     private InitMessages() {
     }
 
-    /** What this node offers now. A connection keeps what its init said, whatever is committed while it lasts. */
-    public static Features offered(ClusterVersion version, boolean zeroFeeCommitments) {
-        Features chosen = zeroFeeCommitments ? Features.of(Features.ZERO_FEE_COMMITMENTS + 1) : Features.EMPTY;
-        return version.allows(2) ? OURS.or(SINCE_VERSION_2).or(chosen) : OURS;
+    /** What this node offers with that setting. */
+    public static Features offered(boolean zeroFeeCommitments) {
+        return zeroFeeCommitments ? OURS.or(Features.of(Features.ZERO_FEE_COMMITMENTS + 1)) : OURS;
     }
 
     /** Why we cannot be this peer's peer, if so. */
@@ -64,14 +59,12 @@ public final class InitMessages {
         return length <= KEPT_BYTES ? theirs : new Features(theirs.bits().slice(length - KEPT_BYTES, length));
     }
 
-    /** Channels hosted by a process of the release before send attribution_data only if its feature is listed. */
     static Command.PeerFeatures channelFeatures(Features theirs, Features ours) {
         return new Command.PeerFeatures(both(theirs, ours, Features.SHUTDOWN_ANYSEGWIT),
                 both(theirs, ours, Features.UPFRONT_SHUTDOWN_SCRIPT), both(theirs, ours, Features.LARGE_CHANNELS),
                 both(theirs, ours, Features.ANCHORS),
-                Features.of(IntStream.of(Features.ROUTE_BLINDING, Features.ATTRIBUTION_DATA, Features.SCID_ALIAS,
-                        Features.ZEROCONF, Features.ZERO_FEE_COMMITMENTS, Features.SIMPLE_CLOSE,
-                                Features.QUIESCE, Features.SPLICE)
+                Features.of(IntStream.of(Features.ROUTE_BLINDING, Features.SCID_ALIAS, Features.ZEROCONF,
+                        Features.ZERO_FEE_COMMITMENTS, Features.SIMPLE_CLOSE, Features.QUIESCE, Features.SPLICE)
                         .filter(feature -> both(theirs, ours, feature)).toArray()));
     }
 

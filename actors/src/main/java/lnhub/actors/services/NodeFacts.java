@@ -2,7 +2,6 @@ package lnhub.actors.services;
 
 import java.time.Clock;
 import java.util.List;
-import java.util.function.Supplier;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
@@ -16,17 +15,13 @@ import org.bitcoinj.base.BitcoinNetwork;
  * @param networkName as lnd has it: testnet and testnet4 share their invoices
  * @param chainHash of the genesis block, in internal byte order (BOLT 0)
  * @param uris nodeId@host:port, as the settings have them, or where it listens
- * @param offered what it offers in init, which alone may change: when a cluster version is committed
+ * @param features what it offers in init
  */
 public record NodeFacts(PublicKey nodeId, String version, InvoiceNetwork network, String networkName,
-        Bytes32 chainHash, List<String> uris, Supplier<Features> offered, ChannelPolicy channelPolicy, Clock clock) {
+        Bytes32 chainHash, List<String> uris, Features features, ChannelPolicy channelPolicy, Clock clock) {
 
     public NodeFacts {
         uris = List.copyOf(uris);
-    }
-
-    public Features features() {
-        return offered.get();
     }
 
     public static BitcoinNetwork bitcoin(InvoiceNetwork network) {

@@ -57,7 +57,7 @@ final class TestNode {
             UnaryOperator<Behavior<GossipCommand>> around, Optional<GraphStore> store) {
         this.party = party;
         this.gossip = kit.spawn(around.apply(GossipActor.create(new GossipServices(party.signer(),
-                GossipRules.standard(Party.CHAIN, party.id()), () -> Features.of(Features.BASIC_MPP),
+                GossipRules.standard(Party.CHAIN, party.id()), Features.of(Features.BASIC_MPP),
                 () -> portrait, chain, clock, limits, judges, graph, id -> aliases.getOrDefault(id, id),
                 () -> false, ours::contains, store))));
     }

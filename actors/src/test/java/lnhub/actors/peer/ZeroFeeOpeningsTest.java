@@ -13,7 +13,6 @@ import lnhub.actors.chain.Wallet;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.rpc.TestStates;
-import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.transactions.CommitmentFormat;
@@ -63,7 +62,7 @@ class ZeroFeeOpeningsTest extends PeerFixture {
         peer = spawn(TestStates.key(7));
         Features features = bits(theirs);
         peer.tell(new PeerCommand.Connected(connection.ref(), features, InitMessages.channelFeatures(features,
-                InitMessages.offered(ClusterVersion.latest(), ours.equals("on"))),
+                InitMessages.offered(ours.equals("on"))),
                 new PeerCommand.Address("127.0.0.1", 9735), true));
         TestProbe<Effect.Outcome> operator = kit.createTestProbe();
         PeerCommand.Open open = new PeerCommand.Open(FUNDING_SAT, 0, true,

@@ -74,7 +74,7 @@ class ChannelNotReadSinceTheStartTest {
     /** Each refusal takes some seconds. */
     private static void staysRefused(ActorTestKit kit, NodeActors node) {
         NodeApi api = node.api(new NodeFacts(TestStates.NODE, "0.1", InvoiceNetwork.REGTEST, "regtest",
-                SETTINGS.chainHash(), List.of(), Features::of,
+                SETTINGS.chainHash(), List.of(), Features.EMPTY,
                 ChannelPolicy.DEFAULT, Clock.systemUTC()), () -> Bytes.EMPTY, CompletableFuture::new, null);
         kit.createTestProbe().awaitAssert(MINUTE, () -> assertThat(answer(api)).contains("still waking up"));
         long began = System.nanoTime();

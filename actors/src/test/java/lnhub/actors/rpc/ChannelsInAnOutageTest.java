@@ -80,7 +80,7 @@ class ChannelsInAnOutageTest {
 
     private static void failsInAnOutage(ActorTestKit kit, NodeActors node, HikariDataSource tables) throws Exception {
         NodeApi api = node.api(new NodeFacts(TestStates.NODE, "0.1", InvoiceNetwork.REGTEST, "regtest",
-                SETTINGS.chainHash(), List.of(), Features::of,
+                SETTINGS.chainHash(), List.of(), Features.EMPTY,
                 ChannelPolicy.DEFAULT, Clock.systemUTC()), () -> Bytes.EMPTY, CompletableFuture::new, null);
         TestProbe<ConnectionCommand> connection = kit.createTestProbe();
         node.tell(REF, new Command.CaughtUp(FakeChain.HEIGHT));

@@ -145,7 +145,7 @@ public final class TestHub implements AutoCloseable {
                 tables.program().isThere());
         NodeFacts facts = new NodeFacts(TestStates.NODE, "0.1", InvoiceNetwork.REGTEST, "regtest",
                 Bytes32.fromHex("06226e46111a0b59caaf126043eb5bbf28c34f3a5e332a1fc7b2b73cf188910f"),
-                List.of(TestStates.NODE + "@127.0.0.1:9735"), () -> Features.of(Features.STATIC_REMOTEKEY),
+                List.of(TestStates.NODE + "@127.0.0.1:9735"), Features.of(Features.STATIC_REMOTEKEY),
                 ChannelPolicy.DEFAULT, Clock.fixed(NOW, ZoneOffset.UTC));
         services = new ApiServices(kit.system(), facts, tables,
                 new ApiServices.Channels(channels, processes.apply(channels, connections), closingListeners,

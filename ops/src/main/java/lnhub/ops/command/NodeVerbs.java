@@ -11,7 +11,6 @@ import lnhub.ops.lnrpc.GetStateRequest;
 import lnhub.ops.lnrpc.LightningAddress;
 import lnhub.ops.lnrpc.ListPeersRequest;
 import lnhub.ops.lnrpc.NewAddressRequest;
-import lnhub.ops.lnrpc.NewAddressResponse;
 import lnhub.ops.lnrpc.SendCoinsRequest;
 import lnhub.ops.lnrpc.StopRequest;
 import lnhub.ops.lnrpc.WalletBalanceRequest;
@@ -53,12 +52,8 @@ final class NodeVerbs {
             if (!TYPES.containsKey(type)) {
                 throw wrong("the address type must be p2wkh or p2tr, got " + type);
             }
-            NewAddressResponse answer = node.lightning().newAddress(
-                    NewAddressRequest.newBuilder().setType(TYPES.get(type)).build());
-            if (type.equals("p2tr") && !answer.getAddress().matches("[a-z]+1p.*")) {
-                progress("this is a p2wkh address: taproot addresses begin when the upgrade is committed");
-            }
-            return print(answer);
+            return print(node.lightning().newAddress(
+                    NewAddressRequest.newBuilder().setType(TYPES.get(type)).build()));
         }
     }
 

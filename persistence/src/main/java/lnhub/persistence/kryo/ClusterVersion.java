@@ -24,7 +24,7 @@ public final class ClusterVersion {
     }
 
     /** Whether what came with that cluster version may be stored and sent. */
-    public boolean allows(int version) {
+    boolean allows(int version) {
         return committed.get() >= version;
     }
 
