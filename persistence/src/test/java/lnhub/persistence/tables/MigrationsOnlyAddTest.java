@@ -14,6 +14,9 @@ class MigrationsOnlyAddTest {
     private static final Pattern ADDS = Pattern.compile("CREATE (TABLE|INDEX|SEQUENCE) .*|INSERT INTO .*"
             + "|ALTER TABLE \\S+ ADD COLUMN (?!.*(, ?(ADD|ALTER|DROP)|UNIQUE|CHECK|REFERENCES|PRIMARY))"
             + "((?!.*NOT NULL).*|.* DEFAULT .*)");
+    /** Each drops a column that no statement of the previous release names. */
+    private static final List<String> DROPS_OF_UNUSED_COLUMNS =
+            List.of("ALTER TABLE fee_peer DROP COLUMN IF EXISTS refused_msat");
 
     private static boolean onlyAdds(String sql) {
         String plain = sql.replaceAll("--.*", "").replaceAll("\\s+", " ").strip().toUpperCase(Locale.ROOT);
@@ -25,7 +28,8 @@ class MigrationsOnlyAddTest {
     void everyMigrationSinceThereIsAClusterVersion(Dialect dialect) {
         List<String> all = Release.OWN.migrations();
         assertThat(all.subList(all.indexOf("026-cluster-version.sql"), all.size()))
-                .flatMap(name -> Schema.statements(dialect, name)).isNotEmpty()
+                .flatMap(name -> Schema.statements(dialect, name))
+                .filteredOn(sql -> !DROPS_OF_UNUSED_COLUMNS.contains(sql.replaceAll("--.*", "").strip())).isNotEmpty()
                 .allMatch(MigrationsOnlyAddTest::onlyAdds, "adds a table, an index, rows, or an optional column");
     }
 
