@@ -524,8 +524,10 @@ public final class NodeActors {
                 new NodeInvoices(invoices, ledger.invoiced(), settings.clock(), outside.view()::likelyHeight),
                 ledger, experience, feeds.forApi(settings.interceptorRequired(), ledger.paid()::number), seal,
                 keptBackup, nodeSigner, stop, new FeeCalls(fees), offers);
-        return new HubApi(services, startBooks(services), (point, index) -> index.isEmpty() ? nodeSigner.ecdh(point)
-                : keys.applicationKey(index.getAsInt()).ecdh(point), towers);
+        HubApi api = new HubApi(services, startBooks(services), (point, index) -> index.isEmpty()
+                ? nodeSigner.ecdh(point) : keys.applicationKey(index.getAsInt()).ecdh(point), towers);
+        new ReserveCpfp(services, api.transactions()).start();
+        return api;
     }
 
     private BooksApi startBooks(ApiServices services) {
