@@ -207,7 +207,7 @@ public final class Handover implements AutoCloseable {
     public static IOException importedElsewhere(LndDatabase lnd, Path folder) {
         return new IOException(lnd.describe() + " was disabled by an import into another database than that of "
                 + folder + "; nothing was changed. Name the data folder of that import. If its database is lost, see"
-                + " \"Moving in from lnd\" in ops/guide/risks.md");
+                + " \"What can go wrong\" in ops/guide/from-lnd.md");
     }
 
     @Override
