@@ -13,4 +13,8 @@ public record SpliceRequest(Bytes32 name, boolean replaces, int feeratePerKw, Co
     /** Refusals after which the same request may succeed a moment later. */
     public static final String INTERRUPTED = "the connection to the peer ended before the splice was negotiated";
     public static final String NOT_CONNECTED = "the peer is not connected";
+
+    /** The same request would cost the peer's other channels their connection again. */
+    public static final String UNANSWERED = "the connection ended before the peer answered the proposal. Core Lightning"
+            + " refuses a feerate outside its limits that way: look for its warning in the log";
 }

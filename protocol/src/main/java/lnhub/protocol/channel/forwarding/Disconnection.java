@@ -7,6 +7,7 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Relay;
+import lnhub.protocol.channel.SpliceStep;
 import lnhub.protocol.channel.candidates.SpliceRequest;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.wire.ErrorMessage;
@@ -38,8 +39,9 @@ public final class Disconnection {
 
     /** @param lost then no offer is refused: the peer may hold it by a commitment that we have forgotten */
     public static void drop(Live state, Link link, boolean lost, DecisionDraft draft) {
-        link.quiescence().step().pendingRequest().ifPresent(_ -> draft.effect(
-                new Effect.Answer(new Effect.Outcome.Refused(SpliceRequest.INTERRUPTED))));
+        SpliceStep splice = link.quiescence().step();
+        splice.pendingRequest().ifPresent(_ -> draft.effect(new Effect.Answer(new Effect.Outcome.Refused(
+                splice instanceof SpliceStep.Proposed ? SpliceRequest.UNANSWERED : SpliceRequest.INTERRUPTED))));
         for (Update update : link.proposed()) {
             switch (update) {
                 case Update.Remove remove ->

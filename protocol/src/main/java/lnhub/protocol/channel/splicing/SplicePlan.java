@@ -1,6 +1,7 @@
 package lnhub.protocol.channel.splicing;
 
 import java.util.List;
+import java.util.stream.Stream;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.candidates.SpliceAttempt;
 import lnhub.protocol.claims.ChainTransaction;
@@ -73,7 +74,8 @@ public final class SplicePlan {
                 .map(change -> new TransactionOutput(change.amountSat() - (amountSat - less.sat()),
                         change.scriptPubkey()))
                 .filter(change -> change.amountSat() >= funded.params().local().dustLimitSat())
-                .map(change -> new Contribution(amountSat, less.inputs(), List.of(change))).orElse(less);
+                .map(change -> new Contribution(amountSat, less.inputs(),
+                        Stream.concat(Stream.of(change), less.outputs().stream().skip(1)).toList())).orElse(less);
     }
 
     private static Contribution paying(List<Contribution.WalletInput> inputs, long inputSat,
