@@ -7,11 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import lnhub.node.sandbox.processes.BitcoindBinary;
+import lnhub.protocol.crypto.Hashes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -143,6 +146,35 @@ class SpliceIT {
             assertThat(side.ask("closedchannels").at("/channels/0/capacity").asLong()).isEqualTo(2_500_000);
             Books.requireBalanced(side.node());
         }
+    }
+
+    /** The mempool rates the splice above all that a replacement can pay, and miners leave it out. */
+    @Test
+    void aForceCloseIsPublishedOnTopOfASpliceThatItCannotReplace() {
+        byte[] preimage = new byte[32];
+        new SecureRandom().nextBytes(preimage);
+        String invoice = alice.ask("addholdinvoice " + Hashes.sha256(preimage).toHex() + " 200000")
+                .path("payment_request").asText();
+        Cli payer = bob;
+        Thread.startVirtualThread(() -> payer.run("payinvoice " + invoice));
+        Await.until("the HTLC", () -> alice.ask("listinvoices").at("/invoices/0/state").asText().equals("ACCEPTED"));
+        int expiry = channel(alice).at("/pending_htlcs/0/expiration_height").asInt();
+        JsonNode splice = bob.ask("splice in --amt 500000 --sat_per_vbyte 2 --json --chan_point " + opened);
+        awaitRaw(splice);
+        Await.until("both to have signed", () -> channel(alice).path("pending_splices").size() == 1);
+        bitcoind.call("prioritisetransaction", splice.path("txid").asText(), 0, 10_000_000);
+        network.stop(bob.node());
+        alice.ask("settleinvoice " + HexFormat.of().formatHex(preimage));
+        alice.ask("closechannel --force --chan_point " + opened);
+
+        while (bitcoind.call("getblockcount").asInt() < expiry - 8) {
+            bitcoind.call("generateblock", "raw(6a)", List.of());
+        }
+
+        Await.until("the commitment and its child", () -> bitcoind
+                .spenderInMempool(splice.path("channel_point").asText()).filter(commitment ->
+                        !bitcoind.call("getmempoolentry", commitment).path("spentby").isEmpty()).isPresent());
+        assertThat(bitcoind.spenderInMempool(opened)).contains(splice.path("txid").asText());
     }
 
     /** The file is copied at the moment when the splice is signed, and the hub is lost before it confirms. */
