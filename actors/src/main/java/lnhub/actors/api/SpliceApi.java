@@ -29,8 +29,11 @@ public interface SpliceApi {
     record Order(OutPoint channel, OptionalInt feeratePerKw, String requestId) {
     }
 
-    /** @param channelPoint the channel's once the splice is locked */
-    record Result(OutPoint channelPoint, long capacitySat, long feeSat) {
+    /**
+     * @param channelPoint the channel's once the splice is locked
+     * @param warnings of limits that keep a channel that has grown from using its whole capacity
+     */
+    record Result(OutPoint channelPoint, long capacitySat, long feeSat, List<String> warnings) {
     }
 
     /** What lists show of a channel's splices. @param former its earlier channel points, oldest first */

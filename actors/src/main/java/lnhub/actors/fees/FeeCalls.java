@@ -149,7 +149,7 @@ public final class FeeCalls implements FeeApi {
             for (NodeChannel one : open) {
                 if (channels.isPinned(one.ref()) != pinned) {
                     changes.put(one.ref(),
-                            new StoredPolicy(channels.withoutEngine(one).policy(), pinned, StoredPolicy.Former.NONE));
+                            new StoredPolicy(channels.operatorsPolicy(one), pinned, StoredPolicy.Former.NONE));
                 }
             }
             tables.store(channels, changes);
@@ -177,9 +177,12 @@ public final class FeeCalls implements FeeApi {
                     .anyMatch(decision -> decision.after().equals(before));
             RelayPolicy restored = byEngine ? StoredPolicy.withoutEngine(before) : before;
             RelayPolicy now = channels.policy(ref);
+            // A decision has the largest HTLC as it was announced. One that was no limit must stay none after a splice.
+            long maximumMsat = restored.htlcMaximumMsat() < channels.get(ref).map(NodeChannel::largestHtlcMsat)
+                    .orElse(Long.MAX_VALUE) ? restored.htlcMaximumMsat() : Long.MAX_VALUE;
             tables.storePolicies(channels, Map.of(ref, new RelayPolicy(now.feeBaseMsat(),
                     restored.feeProportionalMillionths(), now.cltvExpiryDelta(), now.htlcMinimumMsat(),
-                    restored.htlcMaximumMsat(), restored.inbound())));
+                    maximumMsat, restored.inbound())));
             return fees(states, rows).getFirst();
         });
     }

@@ -312,6 +312,13 @@ public final class NodeChannels {
                 : channel.with(StoredPolicy.withoutEngine(channel.policy()));
     }
 
+    /** The same to be stored: a largest HTLC that the operator has not set goes on following the capacity. */
+    public RelayPolicy operatorsPolicy(NodeChannel channel) {
+        RelayPolicy shown = withoutEngine(channel).policy();
+        return shown.between(shown.htlcMinimumMsat(), stored(channel.ref()).filter(row -> !row.isByEngine())
+                .map(StoredPolicy::policy).orElse(defaults).htlcMaximumMsat());
+    }
+
     public boolean isPinned(ChannelRef ref) {
         return stored(ref).filter(StoredPolicy::pinned).isPresent();
     }

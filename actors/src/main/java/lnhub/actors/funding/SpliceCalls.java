@@ -4,12 +4,15 @@ import akka.actor.typed.RecipientRef;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.pattern.Patterns;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.PsbtApi;
@@ -18,6 +21,7 @@ import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.directory.ShownChannel;
+import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.AwakeChannels;
@@ -33,6 +37,7 @@ import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.candidates.SpliceRequest;
 import lnhub.protocol.channel.candidates.Splices;
+import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.splicing.SplicePlan;
 import lnhub.protocol.channel.splicing.SpliceRules;
 import lnhub.protocol.interactivetx.Contribution;
@@ -42,6 +47,7 @@ import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.routing.forward.RelayPolicy;
 
 /** The operator's splices: chooses what we contribute, and asks the channel, wherever it is hosted. */
 public final class SpliceCalls implements SpliceApi {
@@ -66,7 +72,8 @@ public final class SpliceCalls implements SpliceApi {
     @Override
     public CompletionStage<Result> in(Order order, long amountSat) {
         Refusals.within("the amount in satoshi", amountSat, 1, UnsignedTransaction.MAX_MONEY_SAT);
-        return splice(order, "in " + amountSat, false, (funded, perKw) -> fund(funded, amountSat, perKw));
+        return splice(order, "in " + amountSat, false, (funded, perKw) -> fund(funded, amountSat, perKw),
+                this::withLimits);
     }
 
     private CompletionStage<Contribution> fund(Funded funded, long amountSat, int feeratePerKw) {
@@ -108,11 +115,17 @@ public final class SpliceCalls implements SpliceApi {
 
     private CompletionStage<Result> splice(Order order, String terms, boolean replaces,
             BiFunction<Funded, Integer, CompletionStage<Contribution>> contribute) {
+        return splice(order, terms, replaces, contribute, (result, _) -> result);
+    }
+
+    private CompletionStage<Result> splice(Order order, String terms, boolean replaces,
+            BiFunction<Funded, Integer, CompletionStage<Contribution>> contribute,
+            BiFunction<Result, Funded, Result> shown) {
         Bytes32 name = order.requestId().isEmpty() ? Bytes32.ZEROES : PaymentName.of(order.requestId(), terms);
         return Errand.of(errand -> find(order.channel()).thenCompose(state -> {
             Optional<Result> earlier = earlier(state.funded(), name, order.requestId());
             if (earlier.isPresent()) {
-                return CompletableFuture.completedStage(earlier.get());
+                return CompletableFuture.completedStage(shown.apply(earlier.get(), state.funded()));
             }
             requirePossible(state, name, order, replaces);
             int perKw = feerate(order, state.funded());
@@ -122,7 +135,8 @@ public final class SpliceCalls implements SpliceApi {
             }
             return CompletableFuture.completedStage(null).thenCompose(_ -> contribute.apply(state.funded(), perKw))
                     .thenCompose(ours -> ask(ref, new SpliceRequest(name, replaces, perKw, ours), order, errand))
-                    .whenComplete((_, _) -> underWay.remove(ref));
+                    .whenComplete((_, _) -> underWay.remove(ref))
+                    .thenApply(result -> shown.apply(result, state.funded()));
         }));
     }
 
@@ -144,7 +158,27 @@ public final class SpliceCalls implements SpliceApi {
     }
 
     private static Result result(Splices.Receipt receipt) {
-        return new Result(receipt.funding(), receipt.capacitySat(), receipt.feeSat());
+        return new Result(receipt.funding(), receipt.capacitySat(), receipt.feeSat(), List.of());
+    }
+
+    /** BOLT 2 has no way to change max_htlc_value_in_flight_msat after the opening. */
+    private Result withLimits(Result result, Funded funded) {
+        NodeChannels all = services.channels().all();
+        ChannelParams params = funded.params();
+        long maximumMsat = all.get(params.ref()).map(all::operatorsPolicy).map(RelayPolicy::htlcMaximumMsat)
+                .orElse(Long.MAX_VALUE);
+        return new Result(result.channelPoint(), result.capacitySat(), result.feeSat(), Stream.of(
+                limit(result, params.remote().maxHtlcValueInFlightMsat(),
+                        "the peer accepts at most %,d sat in flight, as agreed when the channel was opened"),
+                limit(result, params.local().maxHtlcValueInFlightMsat(),
+                        "we accept at most %,d sat in flight, as agreed when the channel was opened"),
+                limit(result, maximumMsat, "the channel's policy forwards no HTLC above %,d sat: raise it with"
+                        + " updatechanpolicy --max_htlc_msat after the lock")).flatMap(Optional::stream).toList());
+    }
+
+    private static Optional<String> limit(Result result, long limitMsat, String text) {
+        return Long.compareUnsigned(limitMsat, result.capacitySat() * 1000) >= 0 ? Optional.empty()
+                : Optional.of(String.format(Locale.ROOT, text, limitMsat / 1000));
     }
 
     /** Before the wallet is touched. The channel checks again, with what only it knows. */

@@ -75,7 +75,8 @@ final class PolicyCalls {
      */
     private CompletableFuture<Void> shown(List<NodeChannel> channels, Map<ChannelRef, RelayPolicy> changes, int looks) {
         List<NodeChannel> behind = channels.stream().dropWhile(channel -> !changes.containsKey(channel.ref())
-                || inGraph(channel).map(RelayPolicy::of).map(changes.get(channel.ref())::equals).orElse(true)).toList();
+                || inGraph(channel).map(RelayPolicy::of).map(channel.possible(changes.get(channel.ref()))::equals)
+                        .orElse(true)).toList();
         CompletableFuture<Void> now = CompletableFuture.completedFuture(null);
         return behind.isEmpty() || looks == 0 ? now
                 : now.thenComposeAsync(_ -> shown(behind, changes, looks - 1), NEXT_LOOK);
@@ -126,10 +127,10 @@ final class PolicyCalls {
                 + maximum + " msat") : Optional.empty();
     }
 
-    private static RelayPolicy changed(NodeChannel channel, PolicyUpdate update) {
+    private RelayPolicy changed(NodeChannel channel, PolicyUpdate update) {
         return new RelayPolicy(update.feeBaseMsat(), update.feeProportionalMillionths(), update.cltvExpiryDelta(),
                 update.htlcMinimumMsat().orElse(channel.policy().htlcMinimumMsat()),
-                update.htlcMaximumMsat().orElse(channel.policy().htlcMaximumMsat()),
+                update.htlcMaximumMsat().orElse(services.channels().all().operatorsPolicy(channel).htlcMaximumMsat()),
                 update.inbound().map(fee -> new InboundFee(fee.baseMsat(), fee.proportionalMillionths()))
                         .orElse(channel.policy().inbound()));
     }

@@ -54,6 +54,8 @@ import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("ci")
 class OperatorCallsTest {
@@ -95,6 +97,19 @@ class OperatorCallsTest {
                     .isEqualTo(new RelayPolicy(7, 8, 40, 5_000, 900_000_000));
             assertThat(hub.channels.get(TestStates.ref(2)).orElseThrow().policy())
                     .isEqualTo(new RelayPolicy(1_000, 100, 80, 2_000, 900_000_000));
+        }
+    }
+
+    @ParameterizedTest(name = "the operator has set {0}")
+    @CsvSource({", 9223372036854775807", "900000000, 900000000"})
+    void aChangeOfFeesLeavesTheLargestHtlcFreeToFollowTheCapacity(Long set, long stored) throws Exception {
+        Optional<OutPoint> channel = Optional.of(TestStates.funding(1));
+        try (TestHub hub = new TestHub(folder)) {
+            hub.show(1, TestStates.normal(1));
+            TestHub.get(hub.api.updatePolicy(channel, policy(40, Optional.empty(), Optional.ofNullable(set))));
+            TestHub.get(hub.api.updatePolicy(channel, policy(41, Optional.empty(), Optional.empty())));
+
+            assertThat(hub.channels.policy(TestStates.ref(1)).htlcMaximumMsat()).isEqualTo(stored);
         }
     }
 

@@ -66,7 +66,10 @@ final class ChannelWriter {
         tables.balance(ref, commitments.localMsat(), System.currentTimeMillis());
         Optional<BoundedPolicy> policy = BoundedPolicy.of(lnd);
         if (policy.isPresent()) {
-            tables.policy(unpinned(ref, policy.get().policy()));
+            // lnd's default is the capacity, which a splice may raise.
+            RelayPolicy kept = policy.get().policy();
+            tables.policy(unpinned(ref, kept.htlcMaximumMsat() < lnd.capacitySat() * 1000 ? kept
+                    : kept.between(kept.htlcMinimumMsat(), Long.MAX_VALUE)));
         }
     }
 

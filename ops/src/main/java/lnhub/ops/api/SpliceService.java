@@ -49,7 +49,7 @@ final class SpliceService extends SplicesGrpc.SplicesImplBase {
     private static SpliceResponse response(SpliceApi.Result result) {
         return SpliceResponse.newBuilder().setTxid(Messages.txid(result.channelPoint().txid()))
                 .setChannelPoint(Messages.outPoint(result.channelPoint())).setCapacity(result.capacitySat())
-                .setFeeSat(result.feeSat()).build();
+                .setFeeSat(result.feeSat()).addAllWarnings(result.warnings()).build();
     }
 
     static List<PendingSplice> pending(NodeApi.Channel channel) {

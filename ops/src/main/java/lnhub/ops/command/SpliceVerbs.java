@@ -47,6 +47,7 @@ final class SpliceVerbs {
             spec().commandLine().getOut().printf(Locale.ROOT, "published %s, with a fee of %,d sat%n"
                     + "once it is locked the channel has %,d sat, at %s%n", done.getTxid(), done.getFeeSat(),
                     done.getCapacity(), done.getChannelPoint());
+            done.getWarningsList().forEach(limit -> spec().commandLine().getOut().println("but " + limit));
             return ExitCode.OK;
         }
     }

@@ -12,6 +12,7 @@ import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.transactions.UnsignedTransaction;
 
 /** What may be added to a channel (BOLT 2, "Adding an HTLC"), as questions on prospective commitments. */
 public final class Limits {
@@ -32,6 +33,9 @@ public final class Limits {
         Violation.check(add.cltvExpiry() < CLTV_LIMIT, "cltv_expiry " + add.cltvExpiry() + " is not a block height");
         Violation.check(add.amountMsat() > 0 && add.amountMsat() >= local.htlcMinimumMsat(),
                 "HTLC of " + add.amountMsat() + " msat is below the minimum of " + local.htlcMinimumMsat());
+        // The sums below could overflow.
+        Violation.check(add.amountMsat() <= UnsignedTransaction.MAX_MONEY_SAT * 1000,
+                "the sender cannot afford HTLC " + add.id() + " of more than all bitcoin");
         Violation.check(next.otherHtlcs() <= local.maxAcceptedHtlcs(),
                 "more than max_accepted_htlcs " + local.maxAcceptedHtlcs());
         Violation.check(next.otherHtlcsMsat() <= local.maxHtlcValueInFlightMsat(),

@@ -35,8 +35,10 @@ final class Opening {
     static SideParams ours(CommitmentFormat format, long fundingSat, long peerDustLimitSat,
             Command.PeerFeatures features, Context context, Bytes closeScript) {
         ChannelPolicy policy = context.policy();
+        // The limit can never be changed, so the whole capacity means none: a splice may raise the capacity.
+        long shareMsat = policy.maxHtlcValueInFlightMsat(fundingSat);
         return new SideParams(context.signer().basepoints(), policy.dustLimitSat(),
-                policy.maxHtlcValueInFlightMsat(fundingSat), policy.reserveSat(fundingSat, peerDustLimitSat),
+                shareMsat < fundingSat * 1000 ? shareMsat : Long.MAX_VALUE, policy.reserveSat(fundingSat, peerDustLimitSat),
                 policy.htlcMinimumMsat(), policy.toSelfDelay(), Math.min(policy.maxAcceptedHtlcs(), format.maxHtlcs()),
                 features.upfrontShutdown() ? Optional.of(closeScript) : Optional.empty());
     }

@@ -94,8 +94,8 @@ class AddingTest {
     @ParameterizedTest
     @ValueSource(longs = {500_000_001, 21_000_000_00000000L, Long.MAX_VALUE})
     void theSenderMustOwnIt(long amountMsat) {
-        Expect.warns(pair.bob, add(0, amountMsat), amountMsat > Pair.CAPACITY_SAT * 1000
-                ? "max_htlc_value_in_flight_msat" : "cannot afford");
+        Expect.warns(pair.bob, add(0, amountMsat),
+                amountMsat == Long.MAX_VALUE ? "more than all bitcoin" : "cannot afford");
     }
 
     @Test

@@ -10,6 +10,7 @@ import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.candidates.PendingSplice;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Records;
 import lnhub.protocol.channel.kit.SplicedPair;
@@ -64,6 +65,12 @@ class SpliceRulesTest {
                 row("the peer is not connected", channel -> {
                     channel.pair.disconnect();
                     channel.alice.spliceOut(100_000);
+                }),
+                row("before the peer answered the proposal", channel -> {
+                    channel.alice.spliceOut(100_000);
+                    channel.exchangeUntil(channel.alice, SpliceInit.class);
+                    channel.pair.disconnect();
+                    channel.alice.chain.react();
                 }),
                 row("the peer cannot splice", channel -> {
                     channel.pair.features = TestNode.FEATURES;
@@ -248,6 +255,19 @@ class SpliceRulesTest {
         splice(channel);
 
         assertThat(channel.alice.refusal()).contains("its channel reserve needs");
+    }
+
+    @Test
+    void aChannelThatHasGrownCarriesMoreThanItsFirstCapacity() {
+        SplicedPair channel = new SplicedPair();
+        channel.alice.spliceIn(20_000_000);
+        channel.exchange();
+        channel.mine(6);
+
+        channel.pair.pay(channel.alice.end, 1, 15_000_000_000L);
+        channel.exchange();
+
+        assertThat(channel.alice.chain.outcomes.values()).singleElement().matches(Settlement::isFulfilled);
     }
 
     @Test
