@@ -285,7 +285,7 @@ final class EclairPeer implements LivePeer {
         return read("channels", response);
     }
 
-    private JsonNode call(String method, String... form) {
+    JsonNode call(String method, String... form) {
         return read(method, post(method, form));
     }
 

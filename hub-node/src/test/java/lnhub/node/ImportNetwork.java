@@ -154,6 +154,16 @@ final class ImportNetwork implements AutoCloseable {
                 "--bitcoin-rpcport=" + bitcoind.rpcUrl().getPort())));
     }
 
+    /** It keeps its funds in a wallet of bitcoind, which must be Bitcoin Core 32 or later. */
+    EclairProcess eclair(String name) throws IOException {
+        chain.call("createwallet", name);
+        return add(new EclairProcess(folder.resolve(name), """
+                host = "127.0.0.1", rpcport = %d, auth = safecookie, cookie = %s, wallet = %s
+                zmqblock = "%4$s", zmqtx = "%4$s"
+                """.formatted(bitcoind.rpcUrl().getPort(), HubProcess.quoted(bitcoind.cookieFile()), name,
+                bitcoind.zmq())));
+    }
+
     /** Its wallet is funded with the next block. */
     private <T extends PeerProcess> T add(T peer) throws IOException {
         peers.add(keep(peer));
