@@ -70,6 +70,7 @@ final class ForgetfulSimulation extends ChainSimulation {
         invariants.recordsLost();
         sleepers.forget(forgetful);
         forgetful.mail.clear();
+        forgetful.forgetReceipts();
         List.copyOf(forgetful.entities.values()).forEach(entity -> crash(forgetful, entity));
     }
 

@@ -189,9 +189,14 @@ public final class SimNode {
         mail.add(new Mail.ToChannel(ref, new Command.ForwardsStored(List.of(receipt.htlcId()))));
     }
 
+    /** Invoices share the channels' database. A channel that lost records cannot tell what they had collected. */
+    void forgetReceipts() {
+        receipts.clear();
+    }
+
     /** Whether each HTLC of this channel that the payee has fulfilled was reported as collected. */
     boolean hasAllReceipts(ChannelRef ref) {
-        return decided.entrySet().stream().filter(each -> each.getKey().equals(new HtlcKey(ref, each.getKey().id()))
+        return decided.entrySet().stream().filter(each -> each.getKey().ref().equals(ref)
                 && each.getValue().isFulfilled()).map(each -> receipts.get(each.getKey()))
                 .allMatch(receipt -> receipt != null && receipt.collected());
     }
