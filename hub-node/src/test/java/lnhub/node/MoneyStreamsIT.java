@@ -15,11 +15,13 @@ import lnhub.ops.lnrpc.Failure.FailureCode;
 import lnhub.ops.lnrpc.GetTransactionsRequest;
 import lnhub.ops.lnrpc.Invoice;
 import lnhub.ops.lnrpc.InvoiceSubscription;
+import lnhub.ops.lnrpc.Payment;
 import lnhub.ops.lnrpc.Transaction;
 import lnhub.ops.routerrpc.HtlcEvent;
 import lnhub.ops.routerrpc.HtlcEvent.EventCase;
 import lnhub.ops.routerrpc.HtlcEvent.EventType;
 import lnhub.ops.routerrpc.HtlcInfo;
+import lnhub.ops.routerrpc.SendPaymentRequest;
 import lnhub.ops.routerrpc.SubscribeHtlcEventsRequest;
 import lnhub.protocol.invoice.RoutingHint;
 import org.junit.jupiter.api.Test;
@@ -79,7 +81,7 @@ class MoneyStreamsIT {
                         SubscribeHtlcEventsRequest.getDefaultInstance());
                 assertThat(events.next().hasSubscribedEvent()).isTrue();
                 forwarded(alice, bob, hub, events);
-                refused(alice, bob, hub, events);
+                refused(ofAlice, bob, hub, events);
                 counted(ofHub);
                 TestPayments.requirePaid(alice, hub, AMOUNT_MSAT, List.of());
                 assertThat(next(events, EventType.RECEIVE, EventCase.SETTLE_EVENT).getOutgoingChannelId()).isZero();
@@ -122,13 +124,15 @@ class MoneyStreamsIT {
                 "hub_forward_duration_seconds_count 1", "hub_channels{state=\"active\"} 2.0");
     }
 
-    /** By the hint the hub forwards for nothing. */
-    private static void refused(HubNode alice, HubNode bob, HubNode hub, Iterator<HtlcEvent> events) {
+    /** By the hint the hub forwards for nothing. The fee limit leaves no route once the failure has corrected it. */
+    private static void refused(NodeClient alice, HubNode bob, HubNode hub, Iterator<HtlcEvent> events) {
         List<RoutingHint> free = TestPayments.hints(bob, hub.nodeId()).stream().map(hint -> hint.hops().getFirst())
                 .map(hop -> new RoutingHint(List.of(new RoutingHint.Hop(hop.nodeId(), hop.shortChannelId(), 0, 0,
                         hop.cltvExpiryDelta())))).toList();
-        TestPayments.pay(alice, TestPayments.invoice(bob, AMOUNT_MSAT, 3_600, free).invoice().paymentRequest(),
-                30_000);
+        Iterator<Payment> payment = alice.router().sendPaymentV2(SendPaymentRequest.newBuilder().setFeeLimitMsat(1)
+                .setPaymentRequest(TestPayments.invoice(bob, AMOUNT_MSAT, 3_600, free).invoice().paymentRequest())
+                .setNoInflightUpdates(true).build());
+        assertThat(payment.next().getStatus()).isEqualTo(Payment.PaymentStatus.FAILED);
         HtlcEvent refused = next(events, EventType.FORWARD, EventCase.LINK_FAIL_EVENT);
         assertThat(refused.getLinkFailEvent().getWireFailure()).isEqualTo(FailureCode.FEE_INSUFFICIENT);
         assertThat(refused.getLinkFailEvent().getInfo().getOutgoingAmtMsat()).isEqualTo(AMOUNT_MSAT);
