@@ -5,7 +5,6 @@ package lnhub.persistence.kryo;
  * {@link ClusterVersion#allows(Capability)}. A constant and its checks are deleted once the previous release has it.
  */
 public enum Capability {
-    // One constant a line, with a comment and a comma: NAME(3),
     /** Storing the txids of signed splices, without which no splice is signed. */
     USED_SPLICE_TXIDS(3),
     /** Moving a channel that has lost data to the funding output of a later backup. */
