@@ -428,6 +428,10 @@ public final class Forwarding {
         funded.debts().revoked().chunks(acks.revokedStored()).forEach(draft::effect);
         askAgain(state, draft, context);
         Deliveries.repeat(state, draft, context);
+        if (state instanceof Normal && draft.link().mayUpdate()) {
+            // Only a delayed failure waits now. Should its timer be lost, the HTLC would close the channel.
+            unproposed(state, draft.link()).forEach(htlc -> draft.effect(new Effect.DelayFailure(htlc.id())));
+        }
     }
 
     /**
@@ -459,10 +463,13 @@ public final class Forwarding {
 
     /** Proposes the outcomes that were recorded while the peer could not be told. */
     public static void proposeRecorded(Live state, DecisionDraft draft) {
-        for (Htlc.Received htlc : state.funded().commitments().received().htlcs()) {
-            if (htlc.isCommitted() && htlc.settlement().isPresent() && !draft.link().isRemoving(htlc.id())) {
-                remove(state, htlc.id(), htlc.settlement().get(), draft);
-            }
-        }
+        unproposed(state, draft.link()).forEach(htlc -> remove(state, htlc.id(), htlc.settlement().get(), draft));
+    }
+
+    /** The peer's HTLCs whose outcome is recorded, and not yet proposed on this connection. */
+    private static List<Htlc.Received> unproposed(Live state, Link link) {
+        return state.funded().commitments().received().htlcs().stream()
+                .filter(htlc -> htlc.isCommitted() && htlc.settlement().isPresent() && !link.isRemoving(htlc.id()))
+                .toList();
     }
 }
