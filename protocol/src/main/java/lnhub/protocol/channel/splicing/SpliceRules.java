@@ -37,6 +37,7 @@ public final class SpliceRules {
     private static final int LEAST_INCREMENT_PER_KW = 25;
     /** Without option_support_large_channel. */
     private static final long MAX_SMALL_CAPACITY_SAT = (1 << 24) - 1;
+    private static final String UNFUNDED = "a reorganisation has undone the channel's funding";
     private static final String NO_CHILD_COMMITMENT = "its commitment cannot spend an unconfirmed splice";
     /** No used txid is evicted, so the peer's proposals are refused instead. A splice of ours that locks frees all. */
     private static final int MAX_USED_TXIDS = 100;
@@ -87,7 +88,7 @@ public final class SpliceRules {
             Context context) {
         Funded funded = state.funded();
         return obstacle(funded, replaces, byUs)
-                .or(() -> refuse(funded.isUnfunded(link), "a reorganisation has undone the channel's funding"))
+                .or(() -> refuse(funded.isUnfunded(link), UNFUNDED))
                 .or(() -> refuse(link.chain().spend().isPresent(), "the mempool has a close of the channel"))
                 .or(() -> tooCheap(feeratePerKw, Math.max(context.policy().minFeeratePerKw(), context.mempoolMinimum()),
                         "for the mempool"))
@@ -133,6 +134,8 @@ public final class SpliceRules {
     /** @throws NegotiationFailure if we do not want the channel that this transaction would make */
     static void check(Normal state, Link link, TxTerms terms, SharedTransaction transaction, Funding candidate,
             Context context) {
+        // Also during the negotiation: the new splice would replace the record by which the locked one is republished.
+        NegotiationFailure.check(!state.funded().isUnfunded(link), UNFUNDED);
         NegotiationFailure.check(!terms.initiator() || !cannotFollowUnconfirmed(state.funded())
                         || transaction.outputsOf(Owner.REMOTE).isEmpty(),
                 "the peer may add no output to our splice of a zero-fee channel: " + NO_CHILD_COMMITMENT);

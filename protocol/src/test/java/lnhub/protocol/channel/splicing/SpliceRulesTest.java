@@ -100,6 +100,14 @@ class SpliceRulesTest {
                     channel.mine(1);
                     channel.alice.bump();
                 }),
+                row("a reorganisation has undone", channel -> {
+                    splice(channel);
+                    channel.mine(3);
+                    channel.alice.spliceOut(50_000);
+                    channel.exchangeUntil(channel.bob, SpliceAck.class);
+                    channel.chain.undo(3);
+                    channel.exchange();
+                }),
                 row("has 10 candidates already", channel -> {
                     channel.ledger.keptOut = transaction -> channel.isFunding(transaction.txid());
                     splice(channel);
