@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 import lnhub.actors.api.LedgerApi;
 import lnhub.ops.FakeNode;
@@ -65,6 +69,13 @@ class LedgerServiceTest extends ApiFixture {
         assertThat(asked()).isEqualTo(new LedgerApi.Pages(0, false, Optional.empty(), Optional.empty(), 3));
         assertThat(lightning.listInvoices(ListInvoiceRequest.newBuilder().setPendingOnly(true).build())
                 .getLastIndexOffset()).isZero();
+    }
+
+    @Test
+    void aLongListEndsAtTheLimitThatTheManualStates() throws IOException {
+        lightning.listInvoices(ListInvoiceRequest.newBuilder().setNumMaxInvoices(30_000).build());
+        assertThat(Files.readString(Path.of("guide/api.md")))
+                .contains(String.format(Locale.US, "exceeds %,d invoices or payments", asked().limit()));
     }
 
     private static ByteString bytes(Bytes32 value) {
