@@ -175,7 +175,7 @@ final class ImportNetwork implements AutoCloseable {
 
     /** New data folders and an empty database, for the hub that is to take this lnd's place. */
     ImportedHub hub(LndProcess lnd, int processes) throws IOException, SQLException {
-        return hub(lnd, processes, Optional.empty(), "");
+        return hub(lnd, processes, Optional.empty(), LocalCluster.Settings.PATIENT);
     }
 
     /** The same for a hub that is a new node. */

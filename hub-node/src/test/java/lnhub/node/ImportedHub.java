@@ -58,9 +58,8 @@ final class ImportedHub implements AutoCloseable {
             Files.writeString(folder.resolve("node.conf"), """
                     hub { listen.port = %d, rpc.port = 0, rest.port = 0, health.enabled = false, cluster.port = 0 }
                     %s
-                    %s
                     """.formatted(folder.equals(folder()) && lnd != null ? lnd.address.getPort() : FreePort.find(),
-                    LocalCluster.Settings.PATIENT, settings), StandardOpenOption.APPEND);
+                    settings), StandardOpenOption.APPEND);
         }
     }
 
@@ -159,6 +158,10 @@ final class ImportedHub implements AutoCloseable {
         int index = running.indexOf(process);
         running.remove(index);
         processes.remove(index).kill();
+    }
+
+    HubProcess process(NodeFile process) {
+        return processes.get(running.indexOf(process));
     }
 
     /** Starts a process again that was killed. */
