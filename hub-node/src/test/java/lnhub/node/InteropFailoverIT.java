@@ -89,6 +89,9 @@ class InteropFailoverIT {
         await(peer + " to be connected", () -> peer.api().isConnected(hubId));
         fundings.put(peer, peer.open(hubId, CommitmentType.ANCHORS));
         network.confirm(fundings.get(peer), () -> isActive(peer));
+        if (peer instanceof LndProcess lnd) {
+            await(lnd + " to take our first channel_update", () -> lnd.knowsBothPolicies(fundings.get(lnd)));
+        }
         await("the hub to learn the address of " + peer, () -> hub.running().stream().allMatch(process ->
                 Cli.run(process.grpc(), process.folder(), "getnodeinfo " + peer.nodeId().toHex()).out()
                         .contains(NodeFile.text(peer.address))));

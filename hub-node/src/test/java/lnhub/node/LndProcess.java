@@ -149,6 +149,14 @@ final class LndProcess extends PeerProcess {
                 .path("payment_request").asText();
     }
 
+    /** Whether its graph has the channel_update of both ends of one of its channels. */
+    boolean knowsBothPolicies(String funding) {
+        String node = "/v1/graph/node/" + nodeId().toHex() + "?include_channels=true";
+        return api.get(node).path("channels").valueStream().anyMatch(edge ->
+                edge.path("chan_point").asText().equals(funding) && edge.hasNonNull("node1_policy")
+                        && edge.hasNonNull("node2_policy"));
+    }
+
     /** Fails the HTLCs of a {@link #heldInvoice}. */
     void cancel(String invoice) {
         api.post("/v2/invoices/cancel", json().put("payment_hash", OwnNode.paymentHash(invoice).toArray()));
