@@ -68,7 +68,7 @@ class BadOpenIT {
     private static OpenChannel decent(TestPeer peer) {
         Bytes32 id = Hashes.sha256(new byte[] {(byte) opened, (byte) (opened++ >> 8)});
         List<Message> sent = new ArrayList<>();
-        TestChannel side = new TestChannel(peer.context(new ChannelRef(id)), sent::add);
+        TestChannel side = peer.newChannel(new ChannelRef(id), sent::add);
         side.run(new Command.Connected(TestChannel.FEATURES));
         side.run(new Command.Open(new ChannelRef(id), hostile.hub.nodeId(), id, CAPACITY_SAT, 0, true,
                 CommitmentFormat.ANCHORS, SCRIPT));

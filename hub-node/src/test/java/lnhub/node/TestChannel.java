@@ -1,28 +1,27 @@
 package lnhub.node;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import lnhub.protocol.channel.fsm.Channel;
+import lnhub.actors.node.InMemoryChannel;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
-import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Effect;
-import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.onion.FailureMessage;
+import lnhub.protocol.signer.LocalChannelSigner;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Message;
@@ -36,7 +35,8 @@ final class TestChannel {
 
     private final Context context;
     private final Consumer<Message> send;
-    private final Deque<Command> commands = new ArrayDeque<>();
+    private final LocalChannelSigner signer;
+    private final InMemoryChannel channel;
     private final Map<Origin, Settlement> outcomes = new HashMap<>();
     private final List<Bytes> published = new ArrayList<>();
     private UnaryOperator<Message> tamper = UnaryOperator.identity();
@@ -47,21 +47,18 @@ final class TestChannel {
     private String violation = "";
     private long payments;
 
-    TestChannel(Context context, Consumer<Message> send) {
+    TestChannel(Context context, LocalChannelSigner signer, NodeSigner nodeSigner, Consumer<Message> send) {
         this.context = context;
+        this.signer = signer;
         this.send = send;
+        this.channel = new InMemoryChannel(ChannelState.NEW, context, signer, nodeSigner, ChannelState::apply,
+                this::run);
     }
 
-    synchronized void run(Command first) {
-        commands.add(first);
-        while (!commands.isEmpty()) {
-            Decision decision = Channel.decide(state, commands.remove(), link, context);
-            if (decision instanceof Decision.Recorded recorded) {
-                state = state.apply(new Event.Recorded(recorded.events()));
-            }
-            link = decision.link();
-            decision.effects().forEach(this::run);
-        }
+    synchronized void run(Command command) {
+        channel.tell(command);
+        state = channel.state();
+        link = channel.link();
         notifyAll();
     }
 
@@ -69,15 +66,15 @@ final class TestChannel {
         switch (effect) {
             case Effect.SendBinding binding -> send.accept(tamper.apply(binding.message()));
             case Effect.Send message -> send.accept(tamper.apply(message.message()));
-            case Effect.RequestSign sign -> commands.add(new Command.Sign());
+            case Effect.RequestSign sign -> channel.tell(new Command.Sign());
             case Effect.SettleUpstream settle -> {
                 outcomes.put(settle.origin(), settle.settlement());
-                commands.add(new Command.SettleAcked(settle.origin()));
+                channel.tell(new Command.SettleAcked(settle.origin()));
             }
             case Effect.TellRefused refused -> outcomes.put(refused.origin(),
                     new Settlement.Rejected(refused.failure()));
             case Effect.Deliver deliver when holding -> held.put(deliver.paymentHash(), deliver.htlcId());
-            case Effect.Deliver deliver -> commands.add(new Command.Settle(deliver.htlcId(),
+            case Effect.Deliver deliver -> channel.tell(new Command.Settle(deliver.htlcId(),
                     new Settlement.Rejected(new FailureMessage.IncorrectOrUnknownPaymentDetails(
                             deliver.amountMsat(), context.blockHeight()).encode()), Optional.empty()));
             case Effect.Disconnect disconnect -> violation = disconnect.reason();
@@ -114,9 +111,7 @@ final class TestChannel {
 
     /** The transaction that would close the channel now, which a cheat keeps for later. */
     synchronized Bytes signedCommitment() {
-        return Channel.decide(state, new Command.ForceClose("kept"), link, context).effects().stream()
-                .filter(Effect.PublishTx.class::isInstance).map(effect -> ((Effect.PublishTx) effect).transaction())
-                .findFirst().orElseThrow();
+        return Signed.localCommitment(live().funded().commitments(), signer);
     }
 
     /** What became of an HTLC, once it is irrevocable. */

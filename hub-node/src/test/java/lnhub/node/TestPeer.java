@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import javax.crypto.AEADBadTagException;
@@ -22,7 +23,6 @@ import lnhub.node.config.Networks;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Relay;
-import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.HandshakeFailed;
 import lnhub.protocol.crypto.Hashes;
@@ -36,6 +36,8 @@ import lnhub.protocol.invoice.InvoiceCodec;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.onion.FailureMessage;
+import lnhub.protocol.signer.ChannelPublicKeys;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.units.Bytes;
@@ -324,7 +326,7 @@ final class TestPeer implements AutoCloseable {
     /** Takes part in whatever channel it is offered; one at a time. */
     void accept(OpenChannel open) {
         ChannelRef ref = new ChannelRef(Hashes.sha256(open.temporaryChannelId().toArray()));
-        channel = new TestChannel(context(ref), this::send);
+        channel = newChannel(ref, this::send);
         channel.run(new Command.Connected(TestChannel.FEATURES));
         channel.run(new Command.Accept(ref, remote, open, CLOSE_SCRIPT));
     }
@@ -345,12 +347,17 @@ final class TestPeer implements AutoCloseable {
         }
     }
 
-    Context context(ChannelRef ref) {
+    TestChannel newChannel(ChannelRef ref, Consumer<Message> send) {
+        LocalChannelSigner signer =
+                new LocalChannelSigner(ChannelKeys.derive(seed, ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
+        return new TestChannel(context(signer), signer, new LocalNodeSigner(key), send);
+    }
+
+    private Context context(ChannelPublicKeys signer) {
         Relay nowhere = (incoming, payload, refused, tip) ->
                 new Relay.Choice.Decline(new FailureMessage.UnknownNextPeer());
         return new Context(nodeId(), height.getAsInt(), height.getAsInt(), 0, System.currentTimeMillis(), PER_KW,
-                new Feerates(), CHAIN, ChannelPolicy.DEFAULT,
-                new LocalChannelSigner(ChannelKeys.derive(seed, ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE))),
+                new Feerates(), CHAIN, ChannelPolicy.DEFAULT, signer,
                 new OnionKey(new LocalNodeSigner(key)), nowhere, Optional.of(CLOSE_SCRIPT));
     }
 

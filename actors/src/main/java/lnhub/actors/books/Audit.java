@@ -138,7 +138,7 @@ final class Audit {
         List<ForwardingHistory.Forward> forwards = new ArrayList<>();
         for (ShownChannel each : shown) {
             if (each.state() instanceof Live live && !live.funded().awaitsFunding()) {
-                ChannelAccount account = ChannelAccount.of(live, services.channels().signers().apply(each.ref()));
+                ChannelAccount account = ChannelAccount.of(live, services.channels().keys().apply(each.ref()));
                 if (!known.containsKey(each.ref()) || !known.get(each.ref()).has(account)) {
                     books.channels().put(account, each.revision(), false, keeper.now());
                 }

@@ -8,44 +8,35 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.ChainWatcher;
-import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.chain.Publisher;
 import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
-import lnhub.actors.messages.PeerCommand;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
-import lnhub.persistence.tables.WakeTable;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
-import lnhub.protocol.channel.Live;
-import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.candidates.FormerFunding;
-import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Origin;
-import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
-import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ErrorMessage;
-import lnhub.routing.forward.RelayPolicy;
+import lnhub.protocol.wire.Message;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Does what decisions want done. Nothing here decides anything. */
+/** Runs the effects of a channel's decisions: messages to the peer, to other channels and to whoever waits. */
 final class ChannelEffects {
+    private static final Logger LOG = LoggerFactory.getLogger(ChannelEffects.class);
     /** How many callers may wait for one channel. */
     private static final int MAX_WAITING = 16;
 
     /** The timer of the signature that updates are gathered for. */
     private static final String SIGN = "sign";
-    /** A connection without a peer has ended by then. */
-    private static final Duration PEER_ASKED_WITHIN = Duration.ofSeconds(90);
     /** As in Eclair: about what a failure takes to come back over a few hops. */
     private static final long LONGEST_FAILURE_DELAY_MS = 1_000;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -57,27 +48,23 @@ final class ChannelEffects {
     private final TimerScheduler<ChannelCommand> timers;
     private final OnChainEffects onChain;
     private final SpliceEffects splices;
-    private final PeerLink peer;
+    private final Publisher publisher;
+    private final ChannelConnections connections;
     private final List<ActorRef<Effect.Outcome>> waiting = new ArrayList<>();
     private Optional<ActorRef<Effect.Outcome>> asking = Optional.empty();
     private boolean answered;
     private Optional<ErrorMessage> errorOncePublished = Optional.empty();
-    private boolean signsOnAnswer;
-    /** How many connections had ended when the peer's entity last said that it has this channel durably. */
-    private OptionalInt registered = OptionalInt.empty();
-    /** The chain's height when the channel was read from the journal. */
-    private int recoveredAt;
-    /** From before a splice, that our channel_update is still published under. */
-    private List<ShortChannelId> formerIds = List.of();
 
     ChannelEffects(ChannelRef ref, ChannelServices services, Entities entities,
-            ActorContext<ChannelCommand> context, TimerScheduler<ChannelCommand> timers, PeerLink peer) {
+            ActorContext<ChannelCommand> context, TimerScheduler<ChannelCommand> timers,
+            ChannelConnections connections) {
         this.ref = ref;
-        this.peer = peer;
+        this.connections = connections;
         this.services = services;
         this.entities = entities;
         this.context = context;
         this.timers = timers;
+        this.publisher = services.chain().publisher();
         ActorRef<ChannelCommand> self = context.getSelf();
         this.onChain = new OnChainEffects(ref, services, command -> self.tell(new ChannelCommand.Tell(command)));
         this.splices = new SpliceEffects(ref, services,
@@ -90,12 +77,12 @@ final class ChannelEffects {
         return onChain.walletScript();
     }
 
-    /** @return whether there is room: else the caller is told no, and what it asks for must not be done */
-    boolean expect(ChannelCommand.Ask ask) {
+    /** @return its command, unless too many wait: then the caller is told so */
+    Optional<Command> admit(ChannelCommand.Ask ask) {
         ActorRef<Effect.Outcome> replyTo = ask.replyTo();
         if (waiting.size() >= MAX_WAITING) {
             replyTo.tell(new Effect.Outcome.Refused("too many callers wait for this channel already"));
-            return false;
+            return Optional.empty();
         }
         if (ask.command() instanceof Command.Open || ask.command() instanceof Command.OpenFrom) {
             // No list shows it before the peer has agreed: who has stopped waiting finds nothing, and opens another.
@@ -105,7 +92,12 @@ final class ChannelEffects {
         }
         waiting.add(replyTo);
         asking = Optional.of(replyTo);
-        return true;
+        return Optional.of(ask.command());
+    }
+
+    /** Outcomes from now on are for all who wait. */
+    void endOfMessage() {
+        asking = Optional.empty();
     }
 
     /** Who has stopped waiting leaves its place: a closing may take days, and the order to force it must find one. */
@@ -117,155 +109,28 @@ final class ChannelEffects {
         return answered;
     }
 
-    /** What an earlier incarnation has recorded may have reached no mempool, whatever this process has followed. */
-    int followedSince() {
-        return Math.max(services.chain().view().followedSince(), recoveredAt);
-    }
-
-    /** What was told to an incarnation that could not record it must be told again. */
-    void asksAnew(long incarnation) {
-        LocalChannelEntities here = services.node().localEntities();
-        services.chain().watcher().tell(new ChainWatcher.Forget(ref));
-        services.chain().watcher().tell(new ChainWatcher.InTurn(() -> here.answers(ref, incarnation)));
-    }
-
-    void recovered(ChannelState state) {
-        recoveredAt = services.chain().view().height();
-        if (state instanceof Live live) {
-            register(live, live.funded().params().channelId());
-            services.chain().watcher().tell(new ChainWatcher.Blocks(ref));
-            tellGossipIfEnding(live);
-        }
-    }
-
-    /** Its last host may have gone before the network was told that nothing goes through it any more. */
-    private void tellGossipIfEnding(Live live) {
-        ChannelParams params = live.funded().params();
-        boolean spent = live instanceof OnChain ended && ended.spentBy().isPresent();
-        if (params.announced() && !live.mayForwardLater() && !spent) {
-            RelayPolicy wanted = services.node().channels().policy(ref);
-            live.funded().shortChannelId().ifPresent(id -> tellGossip(new NodeChannel(ref, params,
-                    live.funded().funding().output(), id,
-                    live.funded().remoteAlias(), false, 0, 0, wanted).with(wanted)));
-        }
-    }
-
     void stateChanged(ChannelState before, ChannelState after) {
-        if (after instanceof Live live && !(before instanceof Live)) {
-            register(live, live.funded().params().channelId());
-            services.chain().watcher().tell(new ChainWatcher.Blocks(ref));
-        }
-        if (before instanceof Live && !(after instanceof Live)) {
-            services.chain().watcher().tell(new ChainWatcher.Forget(ref));
-            ((Live) before).funded().routingId().ifPresent(this::endGossip);
-            formerIds.forEach(this::endGossip);
-        } else if (before instanceof Live was && after instanceof Live is) {
-            // An alias gives way to the short channel id, or a reorganisation has moved a splice.
-            was.funded().routingId().filter(id -> !is.funded().routingId().equals(Optional.of(id))
-                    && !formerIds.contains(id)).ifPresent(this::endGossip);
-        }
         splices.stateChanged(before, after);
-    }
-
-    /** Now and then: a short channel id from before a splice is spoken for only while it forwards. */
-    void endRetiredIds() {
-        if (!formerIds.isEmpty()) {
-            services.node().channels().get(ref).ifPresent(this::keepForwardingIds);
-        }
-    }
-
-    private void keepForwardingIds(NodeChannel channel) {
-        int height = services.chain().view().height();
-        List<ShortChannelId> forwarding = channel.former().stream().map(FormerFunding::shortChannelId)
-                .filter(id -> !id.equals(channel.shortChannelId()) && !channel.hasRetired(id, height)).toList();
-        formerIds.stream().filter(id -> !forwarding.contains(id)).forEach(this::endGossip);
-        formerIds = forwarding;
-    }
-
-    private void endGossip(ShortChannelId id) {
-        services.node().gossip().tell(new GossipCommand.LocalChannelClosed(id));
-    }
-
-    void sleeps(boolean asleep) {
-        services.node().channels().seen(ref).ifPresent(seen -> {
-            if (asleep && seen.state() instanceof Live live) {
-                services.node().localEntities().fallenAsleep().put(ref,
-                        new WakeTable.Sleeper(ref.toHex(), seen.revision(), live.funded().funding().outPoint(),
-                                live.funded().funding().spliced().isPresent()));
-            }
-        });
-        services.chain().watcher().tell(asleep ? new ChainWatcher.Sleeps(ref) : new ChainWatcher.Blocks(ref));
-    }
-
-    /** The process that has stored it may be another one, whose table this one has not read yet. */
-    void announce(boolean disable) {
-        services.node().channels().setDisabled(ref, disable);
-    }
-
-    /** Our channel_update follows from it. A channel that ended is first unusable, then gone. */
-    void tellGossip(NodeChannel channel) {
-        ChannelParams params = channel.params();
-        boolean disabled = services.node().channels().disabled().contains(ref);
-        services.node().gossip().tell(new GossipCommand.LocalChannelUpdate(ref, channel.shortChannelId(),
-                channel.remoteAlias(), channel.peer(), channel.funding().capacitySat(), params.announced(),
-                channel.usable(), channel.policy(), peer.connection(), disabled,
-                channel.former().stream().map(FormerFunding::shortChannelId).reduce((_, last) -> last)));
-        keepForwardingIds(channel);
-        // For payers whose graph has only the former id. The peer knows the new one.
-        formerIds.stream().filter(_ -> params.announced()).forEach(id -> services.node().gossip().tell(
-                new GossipCommand.LocalChannelUpdate(ref, id, Optional.empty(), channel.peer(),
-                        channel.funding().capacitySat(), true, channel.usable(), channel.policy(), Optional.empty(),
-                        disabled, Optional.empty())));
-    }
-
-    private void register(Live live, Bytes32 channelId) {
-        entities.peer(live.funded().params().remoteNodeId()).tell(new PeerCommand.Register(ref, channelId));
-    }
-
-    void registered() {
-        registered = OptionalInt.of(peer.ended());
-    }
-
-    boolean isRegistered() {
-        return registered.equals(OptionalInt.of(peer.ended()));
-    }
-
-    /**
-     * Until the peer's entity has it durably: a peer must never hear that a channel with money in it is unknown. A
-     * failover can take that record from under the entity, which ends its connection when it is read again. Without a
-     * connection nobody would notice.
-     */
-    void registerAgain(ChannelState state) {
-        if ((!isRegistered() || peer.connection().isEmpty()) && state instanceof Live live) {
-            register(live, live.funded().params().channelId());
-        }
     }
 
     void stop() {
         onChain.stop();
     }
 
-    /** Nothing is left of this channel that its peer could speak of. */
-    void ended(PublicKey remoteNodeId) {
-        entities.peer(remoteNodeId).tell(new PeerCommand.Ended(ref));
-    }
-
-    void run(List<? extends Effect> effects, ChannelState state) {
+    void run(List<? extends Effect> effects) {
         boolean publishes = effects.stream().anyMatch(Effect.PublishTx.class::isInstance);
         boolean published = false;
         for (Effect effect : effects) {
             if (effect instanceof Effect.PublishTx publish) {
-                onChain.run(publish).thenRun(answerAfter(effects));
+                publisher.publish(publish.transaction()).thenRun(answerAfter(effects));
                 published = true;
             } else if (published && effect instanceof Effect.Send(ErrorMessage error)) {
                 // The peer answers an error with its own commitment, which must not reach the mempool before ours.
                 errorOncePublished = Optional.of(error);
             } else if (!publishes || !(effect instanceof Effect.Answer)) {
-                run(effect, state);
+                run(effect);
             }
         }
-        // What comes from now on is for all who wait.
-        asking = Optional.empty();
     }
 
     /** "Published" is said only once the chain has the transaction: blocks mined from then on can hold it. */
@@ -280,29 +145,36 @@ final class ChannelEffects {
         return () -> answers.forEach(self::tell);
     }
 
-    private void run(Effect effect, ChannelState state) {
+    private void run(Effect effect) {
+        ActorRef<ChainWatcher.Message> watcher = services.chain().watcher();
+        ActorRef<RevokedLog.Message> revoked = services.tables().revoked();
         switch (effect) {
-            case Effect.SendBinding send -> peer.send(send.message());
-            case Effect.Send send -> peer.send(send.message());
-            case Effect.PublishTx publish -> onChain.run(publish);
-            case Effect.PublishAgain publish -> onChain.run(publish);
-            case Effect.PublishClaim publish -> onChain.publish(publish.publication());
-            case Effect.PublishClaimAgain publish -> onChain.publish(publish.publication());
-            case Effect.Disconnect disconnect -> peer.close(disconnect.reason());
+            case Effect.SendBinding send -> send(send.message());
+            case Effect.Send send -> send(send.message());
+            case Effect.SignBinding _, Effect.Sign _, Effect.TellSigner _ ->
+                    throw new IllegalStateException("the driver runs no effect before the signer has answered");
+            case Effect.Ping ping -> connections.ping(ping.overNewConnection());
+            case Effect.UseNewConnection _ -> connections.useNew();
+            case Effect.CloseNewConnection close -> connections.closeNew(close.reason());
+            case Effect.PublishTx publish -> publisher.publish(publish.transaction());
+            case Effect.PublishAgain publish -> publisher.publish(publish.transaction());
+            case Effect.PublishClaim publish -> publisher.publish(publish.publication());
+            case Effect.PublishClaimAgain publish -> publisher.publish(publish.publication());
+            case Effect.Disconnect disconnect -> connections.inUse().ifPresent(peer -> peer.close(disconnect.reason()));
             case Effect.RequestSign sign -> requestSign(sign);
             case Effect.FundChannel fund -> fund(fund);
             case Effect.FindFunding find -> onChain.run(find);
             case Effect.ReleaseFunding release -> onChain.run(release);
-            case Effect.WatchFunding watch -> onChain.run(watch);
-            case Effect.WatchOutputs watch -> onChain.run(watch);
+            case Effect.WatchFunding watch -> watcher.tell(new ChainWatcher.WatchFunding(ref, watch));
+            case Effect.WatchOutputs watch -> watcher.tell(new ChainWatcher.WatchOutputs(ref, watch));
             case Effect.FindWallet find -> onChain.run(find);
             case Effect.RequestSweeps request -> onChain.run(request);
-            case Effect.StoreRevoked store -> onChain.run(store);
-            case Effect.FindRevokedHtlcs find -> onChain.run(find);
-            case Effect.ForgetRevoked forget -> onChain.run(forget);
+            case Effect.StoreRevoked it -> revoked.tell(new RevokedLog.Store(ref, it.firstIndex(), it.htlcs()));
+            case Effect.FindRevokedHtlcs find -> revoked.tell(new RevokedLog.Load(ref, find.commitmentNumber()));
+            case Effect.ForgetRevoked _ -> revoked.tell(new RevokedLog.Forget(ref));
             case Effect.PrepareSplice prepare -> splices.run(prepare);
             case Effect.PruneRevoked prune -> splices.run(prune);
-            case Effect.Alert alert -> onChain.run(alert);
+            case Effect.Alert alert -> LOG.error("channel {}: {}", ref, alert.text());
             case Effect.TellExpiring expiring -> tell(expiring.outgoing(),
                     new Command.UpstreamExpiring(origin(expiring.htlcId()), expiring.height()));
             case Effect.OfferTo offer -> tell(offer.outgoing(), new Command.OfferHtlc(offer.offer()));
@@ -318,29 +190,26 @@ final class ChannelEffects {
             case Effect.AckSettlement ack -> tell(ack.outgoing(), new Command.SettleAcked(origin(ack.htlcId())));
             case Effect.AskFloor ask -> tell(ask.incoming(), new Command.FloorAsked(ref));
             case Effect.TellFloor told -> tell(told.outgoing(), new Command.FloorTold(ref, told.floor()));
-            case Effect.StoreForwards forwards -> store(forwards);
-            case Effect.AnnounceChannel open -> announce(open);
-            case Effect.ChannelIdAssigned assigned -> peer.tell(new ConnectionCommand.Route(assigned.channelId(), ref));
+            case Effect.StoreForwards forwards -> services.tables().forwards().tell(
+                    new ForwardLog.Store(ref, forwards.forwards()));
+            case Effect.AnnounceChannel open -> services.node().gossip().tell(
+                    new GossipCommand.LocalChannelAnnounced(open.announcement(), open.capacitySat(), open.funding()));
+            case Effect.ChannelIdAssigned assigned -> connections.inUse()
+                    .ifPresent(peer -> peer.connection.tell(new ConnectionCommand.Route(assigned.channelId(), ref)));
             case Effect.Answer answer -> answerOnceKnown(answer.outcome());
         }
     }
 
-    private void announce(Effect.AnnounceChannel open) {
-        services.node().gossip().tell(
-                new GossipCommand.LocalChannelAnnounced(open.announcement(), open.capacitySat(), open.funding()));
+    private void send(Message message) {
+        connections.inUse().ifPresent(peer -> peer.send(message));
     }
 
     private Origin origin(long htlcId) {
         return new Origin.Forwarded(ref, htlcId);
     }
 
-    private void store(Effect.StoreForwards store) {
-        services.tables().forwards().tell(new ForwardLog.Store(ref, store.forwards()));
-    }
-
     /** At once, behind what already waits in the mailbox; or behind what comes within some time. */
     private void requestSign(Effect.RequestSign request) {
-        signsOnAnswer = false;
         ChannelCommand sign = new ChannelCommand.Tell(new Command.Sign());
         Duration wait = services.settings().signDelay().multipliedBy(request.patience())
                 .plusMillis(request.afterMs());
@@ -352,38 +221,10 @@ final class ChannelEffects {
         }
     }
 
-    /**
-     * An HTLC that is signed cannot be taken back. With a phone that has gone without a word it would stay until it
-     * expires, and cost the channel: who was silent is asked first (BOLT 2, "Committing Updates So Far").
-     */
-    void askPeer(boolean lowersFee) {
-        if (lowersFee) {
-            // A pong is no consent to a rate that was lost between processes: then the connection ends instead.
-            peer.tellCounts();
-        }
-        signsOnAnswer = true;
-        peer.connection().ifPresent(connection -> {
-            connection.tell(new ConnectionCommand.AskPeer(context.getSelf()));
-            // Between processes the question may get lost.
-            timers.startSingleTimer(SIGN, new ChannelCommand.PeerIsThere(connection), PEER_ASKED_WITHIN);
-        });
-    }
-
-    /** @return whether to sign now. The answer to an earlier question shows no consent to a lower fee rate */
-    boolean peerIsThere(boolean lowersFee) {
-        peer.heard();
-        if (lowersFee && !signsOnAnswer) {
-            return false;
-        }
-        signsOnAnswer = false;
-        timers.cancel(SIGN);
-        return true;
-    }
-
     private void fund(Effect.FundChannel fund) {
         // Another process may keep the wallet, and must keep this channel's fee reserve too.
         CompletionStage<Void> known = services.node().channels().funding(ref, true);
-        context.pipeToSelf(known.thenCompose(heard -> services.chain().publisher()
+        context.pipeToSelf(known.thenCompose(heard -> publisher
                 .fund(fund.script(), fund.amountSat(), fund.feeratePerKw(), fund.coins())), (funded, failure) -> {
                     if (failure == null) {
                         return new ChannelCommand.Tell(new Command.FundingPrepared(funded.signedTx(),
@@ -436,7 +277,7 @@ final class ChannelEffects {
     void answer(Effect.Outcome outcome) {
         answered = true;
         if (outcome instanceof Effect.Outcome.ClosePublished) {
-            errorOncePublished.ifPresent(peer::send);
+            errorOncePublished.ifPresent(this::send);
             errorOncePublished = Optional.empty();
         }
         if (outcome instanceof Effect.Outcome.Refused && asking.isPresent()) {

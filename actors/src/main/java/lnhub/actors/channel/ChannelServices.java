@@ -20,9 +20,9 @@ import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.channel.Relay;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.limits.ChannelPolicy;
-import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.signer.ChannelPublicKeys;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -36,20 +36,20 @@ public record ChannelServices(Identity identity, Settings settings, ChainAccess 
         Tables tables) {
 
     /** The world as one channel's next decision sees it. */
-    Context context(ChannelRef ref, ChannelSigner signer, int followedSince, Optional<Bytes> walletScript,
+    Context context(ChannelRef ref, ChannelPublicKeys keys, int followedSince, Optional<Bytes> walletScript,
             ClusterVersion version) {
         ChainView view = chain.view();
-        return new Context(identity.nodeId(), view.height(), view.heightForDeadlines(), followedSince,
+        return new Context(identity.nodeSigner().nodeId(), view.height(), view.heightForDeadlines(), followedSince,
                 settings.clock().millis(), settings.steady().millis(), view.feeratePerKw(), view, identity.chainHash(),
-                settings.policy(), signer, identity.nodeKey(), node.relay().from(ref), walletScript,
+                settings.policy(), keys, identity.nodeKey(), node.relay().from(ref), walletScript,
                 node.channels().policy(ref).cltvExpiryDelta(), node.localEntities().htlcs().roomOf(ref),
                 new Context.Capabilities(version.allows(Capability.INVOICE_RECEIPTS),
                         version.allows(Capability.LONG_OUTCOMES)));
     }
 
     /** Who we are to the peer. */
-    public record Identity(PublicKey nodeId, Bytes32 chainHash, Context.NodeKey nodeKey,
-            Function<ChannelRef, ChannelSigner> signers) {
+    public record Identity(NodeSigner nodeSigner, Bytes32 chainHash, Context.NodeKey nodeKey,
+            Function<ChannelRef, ChannelSigner> signers, Function<ChannelRef, ? extends ChannelPublicKeys> keys) {
     }
 
     /**

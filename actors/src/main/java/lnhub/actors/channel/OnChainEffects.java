@@ -2,21 +2,18 @@ package lnhub.actors.channel;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import lnhub.actors.StageFailure;
-import lnhub.actors.chain.ChainWatcher;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
-import lnhub.protocol.channel.Publication;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What decisions want of chain, wallet and the store of revoked HTLCs. Nothing here decides anything. */
+/** Runs the effects that ask the chain, the wallet or the sweeper, and tells the channel their answers. */
 final class OnChainEffects {
     private static final Logger LOG = LoggerFactory.getLogger(OnChainEffects.class);
     /** One for all: with its stack trace it was a tenth of an idle channel. */
@@ -38,27 +35,6 @@ final class OnChainEffects {
         this.ref = ref;
         this.services = services;
         this.self = self;
-    }
-
-    void run(Effect.WatchFunding watch) {
-        services.chain().watcher().tell(new ChainWatcher.WatchFunding(ref, watch));
-    }
-
-    void run(Effect.WatchOutputs watch) {
-        services.chain().watcher().tell(new ChainWatcher.WatchOutputs(ref, watch));
-    }
-
-    /** @return completes once the chain has answered */
-    CompletionStage<Void> run(Effect.PublishTx publish) {
-        return services.chain().publisher().publish(publish.transaction());
-    }
-
-    void run(Effect.PublishAgain publish) {
-        services.chain().publisher().publish(publish.transaction());
-    }
-
-    void publish(Publication publication) {
-        services.chain().publisher().publish(publication);
     }
 
     /** The channel asks again until there is an answer. While blocks may be missing, so may the transaction. */
@@ -114,21 +90,5 @@ final class OnChainEffects {
     Optional<Bytes> walletScript() {
         CompletableFuture<Bytes> script = walletScript;
         return script.isDone() && !script.isCompletedExceptionally() ? Optional.of(script.join()) : Optional.empty();
-    }
-
-    void run(Effect.StoreRevoked store) {
-        services.tables().revoked().tell(new RevokedLog.Store(ref, store.firstIndex(), store.htlcs()));
-    }
-
-    void run(Effect.FindRevokedHtlcs find) {
-        services.tables().revoked().tell(new RevokedLog.Load(ref, find.commitmentNumber()));
-    }
-
-    void run(Effect.ForgetRevoked forget) {
-        services.tables().revoked().tell(new RevokedLog.Forget(ref));
-    }
-
-    void run(Effect.Alert alert) {
-        LOG.error("channel {}: {}", ref, alert.text());
     }
 }

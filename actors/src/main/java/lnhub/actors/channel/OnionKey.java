@@ -4,7 +4,6 @@ import java.util.Optional;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.OnionPeeler;
 import lnhub.protocol.onion.PeelResult;
@@ -13,7 +12,6 @@ import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.wire.ChannelAnnouncement;
 
 /**
  * The node's secret at work, with the memory of the onions it has peeled. An onion seen on another HTLC is a replay
@@ -48,10 +46,5 @@ public final class OnionKey implements Context.NodeKey {
     @Override
     public Optional<RouteBlinding.Unblinded> unblind(PublicKey pathKey, Bytes encrypted) {
         return RouteBlinding.unblind(signer, pathKey, encrypted);
-    }
-
-    @Override
-    public Signature signChannelAnnouncement(ChannelAnnouncement announcement) {
-        return signer.signChannelAnnouncement(announcement);
     }
 }

@@ -50,7 +50,7 @@ final class Reflection {
 
     private static boolean isOurs(PublicKey key, ChannelServices services) {
         return services.node().localEntities().reflection().isOurs(key, services.node().channels().mayBeFunding(),
-                ref -> services.identity().signers().apply(ref).fundingKey());
+                ref -> services.identity().keys().apply(ref).fundingKey());
     }
 
     boolean isOurs(PublicKey key, Stream<ChannelRef> channels, Function<ChannelRef, PublicKey> derive) {

@@ -35,10 +35,10 @@ import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.enforcement.OnChainBalances;
 import lnhub.protocol.channel.enforcement.Resolution;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -86,7 +86,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     private final Chain chain;
     private final ChainView view;
     private final ClosingListeners closingListeners;
-    private final Function<ChannelRef, ChannelSigner> signers;
+    private final Function<ChannelRef, ChannelPublicKeys> keys;
     private final Duration retry;
     private final TimerScheduler<Message> timers;
     /** Ends whose last write has failed, and may have been done all the same. */
@@ -96,16 +96,16 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
 
     /**
      * @param closingListeners told of every channel that has ended, once that is stored
-     * @param signers of our channels, for what a channel on chain has brought in
+     * @param keys of our channels, for what a channel on chain has brought in
      * @param wake wakes a channel, which then tells its change
      * @param retry how long after a failure it is tried again
      */
     public static Behavior<Message> create(Tables tables, Chain chain, ChainView view,
-            ClosingListeners closingListeners, Function<ChannelRef, ChannelSigner> signers, Consumer<ChannelRef> wake,
+            ClosingListeners closingListeners, Function<ChannelRef, ChannelPublicKeys> keys, Consumer<ChannelRef> wake,
             Duration retry) {
         return Behaviors.<Message>supervise(Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             wakeOpen(tables.directory(), wake);
-            return new DirectoryLog(tables, chain, view, closingListeners, signers, retry, context, timers);
+            return new DirectoryLog(tables, chain, view, closingListeners, keys, retry, context, timers);
         }))).onFailure(SupervisorStrategy.restartWithBackoff(retry, retry.multipliedBy(10), 0.2));
     }
 
@@ -120,14 +120,14 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     }
 
     private DirectoryLog(Tables tables, Chain chain, ChainView view, ClosingListeners closingListeners,
-            Function<ChannelRef, ChannelSigner> signers, Duration retry, ActorContext<Message> context,
+            Function<ChannelRef, ChannelPublicKeys> keys, Duration retry, ActorContext<Message> context,
             TimerScheduler<Message> timers) {
         super(context);
         this.tables = tables;
         this.chain = chain;
         this.view = view;
         this.closingListeners = closingListeners;
-        this.signers = signers;
+        this.keys = keys;
         this.retry = retry;
         this.timers = timers;
     }
@@ -198,7 +198,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
                     settledSat(change.ref(), live, kind.get()), false));
         }
         if (!live.funded().awaitsFunding()) {
-            tables.books().channels().put(ChannelAccount.of(live, signers.apply(change.ref())), change.revision(),
+            tables.books().channels().put(ChannelAccount.of(live, keys.apply(change.ref())), change.revision(),
                     false, now());
         }
         ChannelDirectory.Listing now = listing(change, params, id, live.name(), false);
@@ -275,7 +275,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     /** Written down as it grows: a channel that wakes up closed does not know it any more. */
     private long recoveredSat(ChannelRef ref, Live live) {
         return live instanceof OnChain onChain && !onChain.facts().taken().isEmpty()
-                ? OnChainBalances.of(onChain, signers.apply(ref)).map(OnChainBalances::recoveredSat).orElse(0L) : 0;
+                ? OnChainBalances.of(onChain, keys.apply(ref)).map(OnChainBalances::recoveredSat).orElse(0L) : 0;
     }
 
     private void ended(ChannelStateChanges.Change change, ChannelClosings.Closing closing) throws SQLException {
@@ -290,7 +290,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     private void endAccount(ChannelStateChanges.Change change, boolean unfunded) throws SQLException {
         if (change.before().orElse(null) instanceof Live last && !last.funded().awaitsFunding()) {
             tables.books().channels().put(unfunded ? ChannelAccount.abandoned(last)
-                    : ChannelAccount.of(last, signers.apply(change.ref())), change.revision(), true, now());
+                    : ChannelAccount.of(last, keys.apply(change.ref())), change.revision(), true, now());
         } else {
             tables.books().channels().end(change.ref(), change.revision());
         }
@@ -320,7 +320,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     private List<Resolution> resolutions(ChannelStateChanges.Change change) throws SQLException {
         ChannelState last = change.after() instanceof Closed ? change.before().orElse(change.after()) : change.after();
         return switch (last) {
-            case OnChain onChain -> Resolution.of(onChain, signers.apply(change.ref()));
+            case OnChain onChain -> Resolution.of(onChain, keys.apply(change.ref()));
             case Closed _ -> tables.closings().get(change.ref().toHex()).map(ChannelClosings.Closing::resolutions)
                     .orElse(List.of());
             default -> List.of();

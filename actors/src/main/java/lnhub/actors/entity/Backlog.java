@@ -1,5 +1,6 @@
 package lnhub.actors.entity;
 
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
@@ -19,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -47,6 +49,7 @@ public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
     /** Whether {@link #next} is on its way: what comes meanwhile waits behind what came before. */
     private boolean closed;
     private int signals;
+    private Optional<CompletableFuture<?>> pausedUntil = Optional.empty();
 
     private Backlog(Class<C> commands, ActorContext<C> context, C next) {
         super(commands);
@@ -88,6 +91,11 @@ public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
     private Effect<E, S> workOff(S state, Effect<E, S> none, CommandHandler<C, E, S> commands) {
         closed = false;
         while (!waiting.isEmpty()) {
+            pausedUntil = pausedUntil.filter(awaited -> !awaited.isDone());
+            if (pausedUntil.isPresent()) {
+                closed = true;
+                return none;
+            }
             subject.apply(waiting.element()).ifPresent(waitingFor::remove);
             Effect<E, S> effect = commands.apply(state, waiting.remove());
             if (effect != none) {
@@ -104,6 +112,15 @@ public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
     /** For the command that is being handled, by a handler that writes: it is handled again after that write. */
     public void again(C command) {
         waiting.addFirst(command);
+    }
+
+    /** Commands wait as they do for a write. Once this has completed, in whatever way, {@code first} is handled. */
+    public void pauseUntil(CompletableFuture<?> awaited, C first) {
+        ActorRef<C> self = context.getSelf();
+        waiting.addFirst(first);
+        pausedUntil = Optional.of(awaited);
+        closed = true;
+        awaited.whenComplete((_, _) -> self.tell(next));
     }
 
     /** What the entity itself has kept until now comes before everything that waits, in order. */

@@ -23,6 +23,11 @@ public sealed interface ChannelCommand {
     record Ask(Command command, ActorRef<Effect.Outcome> replyTo) implements ChannelCommand {
     }
 
+    /** From or about one connection to the peer. */
+    sealed interface OfConnection extends ChannelCommand {
+        ActorRef<ConnectionCommand> connection();
+    }
+
     /**
      * A message of the peer. One that came over a connection which was replaced since is ignored.
      *
@@ -30,7 +35,7 @@ public sealed interface ChannelCommand {
      *     {@link #UNCOUNTED} when the peer's entity has passed it on
      */
     record FromPeer(ActorRef<ConnectionCommand> connection, long number, lnhub.protocol.wire.ChannelMessage message)
-            implements ChannelCommand {
+            implements OfConnection {
         public static final long UNCOUNTED = 0;
     }
 
@@ -38,7 +43,7 @@ public sealed interface ChannelCommand {
      * So many messages of the peer this connection has sent to this channel until now: between processes some may be
      * lost. {@link ConnectionCommand.Counted} answers.
      */
-    record Count(ActorRef<ConnectionCommand> connection, long sent) implements ChannelCommand {
+    record Count(ActorRef<ConnectionCommand> connection, long sent) implements OfConnection {
     }
 
     /**
@@ -47,19 +52,19 @@ public sealed interface ChannelCommand {
      *
      * @param channelId as the peer has said it; zeroes for all of its channels
      */
-    record LastError(ActorRef<ConnectionCommand> connection, Bytes32 channelId, String text) implements ChannelCommand {
+    record LastError(ActorRef<ConnectionCommand> connection, Bytes32 channelId, String text) implements OfConnection {
     }
 
     /** The peer is connected. A connection that was there before is gone. */
     record PeerConnected(ActorRef<ConnectionCommand> connection, Command.PeerFeatures features)
-            implements ChannelCommand {
+            implements OfConnection {
     }
 
-    record PeerDisconnected(ActorRef<ConnectionCommand> connection) implements ChannelCommand {
+    record PeerDisconnected(ActorRef<ConnectionCommand> connection) implements OfConnection {
     }
 
     /** It has answered a ping that was sent after it was asked for. */
-    record PeerIsThere(ActorRef<ConnectionCommand> connection) implements ChannelCommand {
+    record PeerIsThere(ActorRef<ConnectionCommand> connection) implements OfConnection {
     }
 
     /** The state as it is durable, and as it is {@link ChannelState#shown}. */

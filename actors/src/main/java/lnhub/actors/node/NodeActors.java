@@ -50,6 +50,7 @@ import lnhub.actors.channel.ChannelEntity;
 import lnhub.actors.channel.ChannelLifeLog;
 import lnhub.actors.channel.ChannelLogs;
 import lnhub.actors.channel.ChannelServices;
+import lnhub.actors.channel.ChannelSigner;
 import lnhub.actors.channel.LocalChannelEntities;
 import lnhub.actors.channel.OnionKey;
 import lnhub.actors.channel.SpliceLeases;
@@ -146,12 +147,11 @@ import lnhub.persistence.tables.ForwardFailures;
 import lnhub.persistence.tables.OwnOffers;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.FundeeTerms;
-import lnhub.protocol.channel.commitment.ChannelSigner;
-import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.onion.RouteBlinding;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.signer.NodeKeys;
 import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes;
@@ -434,7 +434,8 @@ public final class NodeActors {
 
     private ChannelServices channelServices() {
         return new ChannelServices(
-                new ChannelServices.Identity(nodeId, settings.chainHash(), new OnionKey(nodeSigner), this::signer),
+                new ChannelServices.Identity(nodeSigner, settings.chainHash(), new OnionKey(nodeSigner),
+                        ref -> ChannelSigner.of(signer(ref)), this::signer),
                 new ChannelServices.Settings(settings.channels(), settings.tick(), settings.signDelay(),
                         settings.clock(), () -> Instant.EPOCH.plusNanos(System.nanoTime()), OPEN_WITHIN),
                 new ChannelServices.ChainAccess(outside.view(), chainWatcher(),
@@ -460,7 +461,7 @@ public final class NodeActors {
                 .withSettings(ClusterShardingSettings.create(system).withRememberEntities(true)), moves));
     }
 
-    public ChannelSigner signer(ChannelRef ref) {
+    public LocalChannelSigner signer(ChannelRef ref) {
         return new LocalChannelSigner(keys.channelKeys(ref));
     }
 

@@ -19,17 +19,13 @@ import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.channel.OnionKey;
 import lnhub.persistence.kryo.KryoCodec;
-import lnhub.protocol.channel.fsm.Channel;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
-import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
-import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.Relay;
-import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.limits.ChannelPolicy;
@@ -38,6 +34,7 @@ import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.onion.HopPayload;
 import lnhub.protocol.onion.OnionBuilder;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.transactions.ChannelKeys;
@@ -171,8 +168,7 @@ public final class Rehearsal {
         private final NodeSeed seed;
         private final ChannelRef ref;
         private final Context context;
-        private ChannelState state = ChannelState.NEW;
-        private Link link = Link.DOWN;
+        private final InMemoryChannel channel;
 
         Side(Bytes32 entropy) {
             seed = NodeSeed.of(entropy.toBytes());
@@ -181,25 +177,17 @@ public final class Rehearsal {
             ChainView chain = new ChainView(new Tip(HEIGHT, HASH), new FeeRates(new TreeMap<>(Map.of(1, perKw)), perKw),
                     InstantSource.system(), Duration.ofHours(1));
             NodeSigner nodeSigner = new LocalNodeSigner(seed.nodeKey());
+            LocalChannelSigner signer = new LocalChannelSigner(
+                    ChannelKeys.derive(seed, entropy.toBytes().slice(0, ChannelKeys.PATH_SIZE)));
             context = new Context(nodeSigner.nodeId(), HEIGHT, HEIGHT, 0, 0, perKw, chain, HASH,
-                    ChannelPolicy.DEFAULT,
-                    new LocalChannelSigner(ChannelKeys.derive(seed, entropy.toBytes().slice(0, ChannelKeys.PATH_SIZE))),
-                    new OnionKey(nodeSigner), (htlc, payload, refused, height) -> new Relay.Choice.Via(ref),
-                    Optional.empty());
+                    ChannelPolicy.DEFAULT, signer, new OnionKey(nodeSigner),
+                    (htlc, payload, refused, height) -> new Relay.Choice.Via(ref), Optional.empty());
+            channel = new InMemoryChannel(ChannelState.NEW, context, signer, nodeSigner, (state, record) ->
+                    stored(state, ChannelState.class).apply(stored(record, Event.Recorded.class)), this::run);
         }
 
         void tell(Command command) {
-            steps.add(() -> decide(command));
-        }
-
-        private void decide(Command command) {
-            Decision decision = Channel.decide(state, command, link, context);
-            if (decision instanceof Decision.Recorded recorded) {
-                state = stored(state, ChannelState.class)
-                        .apply(stored(new Event.Recorded(recorded.events()), Event.Recorded.class));
-            }
-            link = decision.link();
-            decision.effects().forEach(this::run);
+            steps.add(() -> channel.tell(command));
         }
 
         private <T> T stored(T value, Class<T> type) {

@@ -13,11 +13,11 @@ import lnhub.actors.services.ApiServices;
 import lnhub.protocol.channel.ClaimContext;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Live;
-import lnhub.protocol.channel.enforcement.MempoolSpends;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.enforcement.MempoolSpends;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.channel.enforcement.PendingClaims;
-import lnhub.protocol.channel.commitment.ChannelSigner;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
@@ -28,7 +28,7 @@ final class ClaimQueries {
 
     private final ApiServices services;
 
-    private record Now(int blockHeight, int followedSince, Context.Feerates feerates, ChannelSigner signer,
+    private record Now(int blockHeight, int followedSince, Context.Feerates feerates, ChannelPublicKeys keys,
             Optional<Bytes> walletScript, int cltvExpiryDelta) implements ClaimContext {
     }
 
@@ -58,7 +58,7 @@ final class ClaimQueries {
         ChannelRef ref = state.funded().params().ref();
         ChainView view = services.chain().view();
         return PendingClaims.of(state, mempool, new Now(view.height(), view.followedSince(), view,
-                services.channels().signers().apply(ref), Optional.empty(),
+                services.channels().keys().apply(ref), Optional.empty(),
                 services.channels().all().policy(ref).cltvExpiryDelta()));
     }
 }

@@ -30,15 +30,15 @@ import lnhub.protocol.channel.CurrentCommitments;
 import lnhub.protocol.channel.DataLost;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Live;
-import lnhub.protocol.channel.enforcement.MempoolSpends;
 import lnhub.protocol.channel.NegotiatingClose;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.enforcement.OnChainBalances;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.channel.commitment.ChannelSigner;
+import lnhub.protocol.channel.enforcement.MempoolSpends;
+import lnhub.protocol.channel.enforcement.OnChainBalances;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.units.Bytes32;
 
 /** Channels that open or close, from the states that their processes show; those that ended, from a table. */
@@ -135,14 +135,14 @@ final class PendingChannelQueries {
         Funded funded = state.funded();
         ChannelParams params = funded.params();
         PendingState kind = kind(state).orElseThrow();
-        ChannelSigner signer = services.channels().signers().apply(params.ref());
+        ChannelPublicKeys keys = services.channels().keys().apply(params.ref());
         Balances balances = Balances.of(state);
         long costsSat = params.funder() ? balances.commitFeeSat() + balances.anchorsSat() : 0;
         OnChainBalances onChain = switch (kind) {
             case OPENING -> new OnChainBalances(0, 0, 0, List.of());
             case WAITING_CLOSE ->
                     new OnChainBalances(Math.max(0, balances.localMsat() / 1000 - costsSat), 0, 0, List.of());
-            case FORCE_CLOSING -> OnChainBalances.of((OnChain) state, signer).orElseThrow();
+            case FORCE_CLOSING -> OnChainBalances.of((OnChain) state, keys).orElseThrow();
         };
         Optional<ChainTransaction> close = mempool.close(state);
         // Strangers can have a thousand channels that they never fund, and commitments take time to build.
@@ -159,7 +159,7 @@ final class PendingChannelQueries {
                         .map(htlc -> new PendingHtlc(htlc.incoming(), htlc.amountSat(), htlc.outPoint(),
                                 htlc.maturityHeight(), htlc.stage())).toList(),
                 state instanceof OnChain ended ? claims.of(ended, mempool) : List.of(),
-                waits ? CurrentCommitments.of(state, signer) : Optional.empty());
+                waits ? CurrentCommitments.of(state, keys) : Optional.empty());
     }
 
     // --- ended ---

@@ -37,8 +37,8 @@ import lnhub.actors.news.HtlcNews;
 import lnhub.actors.news.Source;
 import lnhub.actors.peer.PeerPresence;
 import lnhub.protocol.channel.HeldForward;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -74,13 +74,13 @@ public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables,
      * @param all as forwarding and payments see them
      * @param members asked for their channels and connections
      * @param closingListeners told of every channel that has ended, once that is stored
-     * @param signers for what a channel on chain can claim
+     * @param keys for what a channel on chain can claim
      * @param awake whether all channels have had time to wake up since the process started
      * @param acceptors programs that decide on the channels of peers
      */
     public record Channels(NodeChannels all, AllMembers members, ClosingListeners closingListeners,
             Function<ChannelRef, RecipientRef<ChannelCommand>> entities,
-            Function<PublicKey, RecipientRef<PeerCommand>> peers, Function<ChannelRef, ChannelSigner> signers,
+            Function<PublicKey, RecipientRef<PeerCommand>> peers, Function<ChannelRef, ChannelPublicKeys> keys,
             BooleanSupplier awake, AcceptorApi acceptors, SavedSplices savedSplices) {
     }
 

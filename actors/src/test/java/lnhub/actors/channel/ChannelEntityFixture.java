@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import lnhub.actors.backup.SavedSplices;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
@@ -49,12 +50,12 @@ import lnhub.protocol.channel.Receipt;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.Relay.Choice;
 import lnhub.protocol.channel.commitment.Htlc;
-import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.onion.HopPayload;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.tower.RevokedState;
 import lnhub.protocol.transactions.ChannelKeys;
@@ -96,6 +97,7 @@ public abstract class ChannelEntityFixture {
     volatile Runnable readingTheClock = () -> { };
     /** Run when an incarnation begins, before it reads the journal. */
     volatile Runnable starting = () -> { };
+    volatile Function<LocalChannelSigner, ChannelSigner> signing = ChannelSigner::of;
     final OnionKey onionKey = new OnionKey(new LocalNodeSigner(SEED.nodeKey()));
     /** Whose HTLCs the relay was last asked for. */
     volatile Optional<ChannelRef> relayedFrom = Optional.empty();
@@ -263,8 +265,8 @@ public abstract class ChannelEntityFixture {
             }
         };
         return new ChannelServices(
-                new ChannelServices.Identity(SEED.nodeKey().publicKey(), TestStates.bytes32(8), onionKey,
-                        this::signer),
+                new ChannelServices.Identity(new LocalNodeSigner(SEED.nodeKey()), TestStates.bytes32(8), onionKey,
+                        ref -> signing.apply(signer(ref)), this::signer),
                 new ChannelServices.Settings(ChannelPolicy.DEFAULT, Duration.ofMillis(100), Duration.ZERO,
                         this::now, () -> Instant.EPOCH.plusNanos(System.nanoTime()).plus(later), OPEN_WITHIN),
                 new ChannelServices.ChainAccess(view, chain.ref(), publisher, new FakeWallet()),

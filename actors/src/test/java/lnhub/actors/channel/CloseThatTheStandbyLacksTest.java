@@ -15,6 +15,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Publisher;
 import lnhub.actors.messages.ChannelCommand;
@@ -22,7 +23,6 @@ import lnhub.actors.rpc.TestStates;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.tables.Dialect;
 import lnhub.persistence.tables.Schema;
-import lnhub.protocol.channel.fsm.Barrier;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Decision;
@@ -31,6 +31,7 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.fsm.Barrier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,9 +84,9 @@ class CloseThatTheStandbyLacksTest extends ChannelEntityFixture {
 
     @Test
     void whenTheStandbyTakesOverTheChannelGoesOnAndNothingIsPublished() throws SQLException {
-        ActorRef<ChannelCommand> channel = readWhileNoWriteEnds(
-                List.of("DELETE FROM event_journal WHERE sequence_number = 2 AND persistence_id = '"
-                        + ChannelEntity.persistenceId(REF) + "'"));
+        ActorRef<ChannelCommand> channel = readWhileNoWriteEnds(Stream.of(2, 3).map(record ->
+                "DELETE FROM event_journal WHERE sequence_number = " + record + " AND persistence_id = '"
+                        + ChannelEntity.persistenceId(REF) + "'").toList());
 
         assertThat(published).as("what the channel could revoke from now on").isNotDone();
         kit.createTestProbe().expectTerminated(channel, PATIENCE);

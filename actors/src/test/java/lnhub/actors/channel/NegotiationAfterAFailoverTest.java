@@ -20,13 +20,16 @@ import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.LocalChannelSigner;
+import lnhub.protocol.signer.SignerRequest;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.transactions.FundingOutput;
@@ -81,7 +84,7 @@ class NegotiationAfterAFailoverTest extends ChannelEntityFixture {
     @Test
     void aCommitmentOfOursInTheMempoolIsNotRevoked() {
         saysHisNumbersAndSignsAFeeRate();
-        theMempoolHas(CommitmentTransactions.signedLocal(commitments(NEGOTIATING), OURS));
+        theMempoolHas(Signed.localCommitment(commitments(NEGOTIATING), OURS));
 
         assertThat(commitments(state()).localNumber()).as("how many of ours are revoked").isZero();
         assertThat(state()).isInstanceOf(OnChain.class);
@@ -93,7 +96,8 @@ class NegotiationAfterAFailoverTest extends ChannelEntityFixture {
         says(numbers(0));
         var close = ClosingTransaction.build(OUTPUT.outPoint(), OUTPUT.capacitySat(), OURS.fundingKey(),
                 PEERS_FUNDING_KEY.publicKey(), false, PARAMS.closeScript(), PEERS_SCRIPT, 900_000, 100_000, 700, 546);
-        theMempoolHas(close.signed(OURS.signClosing(close), UNCHECKED));
+        theMempoolHas(new Unsigned.MutualClose(close, UNCHECKED)
+                .signed(OURS.answer(List.of(new SignerRequest.SignClosing(close)))));
 
         assertThat(state()).isInstanceOf(Closing.class);
     }

@@ -15,13 +15,12 @@ import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.Origin;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.Secp256k1;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -122,7 +121,7 @@ class OvertakenMessageTest extends ChannelEntityFixture {
     private static CommitmentSigned signedByThePeer() {
         Commitments next = ((Live) TestStates.normal(1)).funded().commitments().proposing(List.of(),
                 List.of(new Update.Add(0, DUST_MSAT, HASH, 700, ONION, Optional.empty())));
-        ChannelSigner ours = new LocalChannelSigner(ChannelKeys.derive(SEED, REF.value().toBytes()
+        LocalChannelSigner ours = new LocalChannelSigner(ChannelKeys.derive(SEED, REF.value().toBytes()
                 .slice(0, ChannelKeys.PATH_SIZE)));
         Bytes32 hash = CommitmentTransactions.local(next, ours, 1, View.LOCAL_NEXT).sighash();
         return new CommitmentSigned(ID, Secp256k1.sign(hash, PrivateKey.wrap(TestStates.bytes32(20).toArray())),

@@ -12,7 +12,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Live;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.kit.Signed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,7 +83,7 @@ class AbandonedUnderALaterRowTest {
 
     @Test
     void aCloseThatWasLostDoesNotHideItsEnd() throws Exception {
-        loseRecordsUpTo(PENDING.apply(new Event.ForceCloseStarted("asked", CommitmentTransactions.signedLocal(
+        loseRecordsUpTo(PENDING.apply(new Event.ForceCloseStarted("asked", Signed.localCommitment(
                 ((Live) PENDING).funded().commitments(), TestStates.signer(TestStates.ref(1))))));
         record(3, ABANDONED);
 

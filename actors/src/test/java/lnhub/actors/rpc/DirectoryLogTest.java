@@ -20,10 +20,10 @@ import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.enforcement.OnChainBalances;
 import lnhub.protocol.channel.enforcement.Resolution;
-import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
@@ -178,8 +178,8 @@ class DirectoryLogTest {
             TestProbe<ChannelClosings.Closing> closingListeners = closingListeners(hub);
             hub.startLog();
             hub.nanos.set(1_200);
-            hub.show(1, TestStates.normal(1).apply(new Event.ForceCloseStarted("asked", CommitmentTransactions
-                    .signedLocal(((Live) TestStates.normal(1)).funded().commitments(),
+            hub.show(1, TestStates.normal(1).apply(new Event.ForceCloseStarted("asked", Signed
+                    .localCommitment(((Live) TestStates.normal(1)).funded().commitments(),
                             TestStates.signer(TestStates.ref(1))))));
             hub.awaitLogged(1, 1_201);
             hub.channels.left(TestStates.ref(1));
@@ -299,7 +299,7 @@ class DirectoryLogTest {
             TestProbe<ChannelClosings.Closing> closingListeners = closingListeners(hub);
             hub.startLog();
             Live open = (Live) hub.show(1, TestStates.normal(1));
-            ChainTransaction spender = ChainTransaction.parse(CommitmentTransactions.signedLocal(
+            ChainTransaction spender = ChainTransaction.parse(Signed.localCommitment(
                     open.funded().commitments(), TestStates.signer(TestStates.ref(1))));
             hub.chain.with(FakeChain.HEIGHT, spender);
             OnChain spent = (OnChain) hub.show(1, open.apply(TestStates.spent(spender, FakeChain.HEIGHT,

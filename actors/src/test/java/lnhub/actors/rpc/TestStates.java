@@ -10,8 +10,6 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.LongOutcomes;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.channel.commitment.ChannelSigner;
-import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.SideParams;
@@ -23,6 +21,7 @@ import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.signer.NodeKeys;
 import lnhub.protocol.signer.NodeSigner;
@@ -73,7 +72,7 @@ public final class TestStates {
     }
 
     /** Not the one whose keys are in {@link #params}: nothing of these channels is in any transaction. */
-    static ChannelSigner signer(ChannelRef ref) {
+    static LocalChannelSigner signer(ChannelRef ref) {
         return new LocalChannelSigner(ChannelKeys.derive(NodeSeed.of(SEED.toBytes()),
                 ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
     }

@@ -8,16 +8,16 @@ import java.util.Set;
 import lnhub.node.config.Networks;
 import lnhub.node.lnd.records.LndChannel;
 import lnhub.node.lnd.records.LndNode;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.opening.Announcing;
 import lnhub.protocol.crypto.LndRootKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.ChannelPublicKeys;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.DerSignature;
 import lnhub.protocol.transactions.LndKeyPath;
@@ -72,7 +72,7 @@ public final class VerifiedNode {
                 new IllegalArgumentException("the peer's signature cannot be read"));
         ImportedChannel imported = new ImportedChannel(channel, path.ref(channel.peer()), lnd.nodeId(), signature);
         // From the ref, as a running node has it.
-        ChannelSigner signer = new LocalChannelSigner(
+        ChannelPublicKeys signer = new LocalChannelSigner(
                 LndKeyPath.of(imported.ref()).orElseThrow().keys(root, network.isMainnet()));
         Commitments commitments = imported.commitments(Bytes.EMPTY);
         require(signer.fundingKey().equals(commitments.funding().localKey())

@@ -31,15 +31,14 @@ import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.RevokedQueue;
 import lnhub.protocol.channel.candidates.Splices;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.transactions.CommitmentFormat;
@@ -194,7 +193,7 @@ public final class Crowd implements AutoCloseable {
 
     // --- channels ---
 
-    private record Begun(SyntheticPeer peer, ChannelSigner signer, PureChannel opening) {
+    private record Begun(SyntheticPeer peer, LocalChannelSigner signer, PureChannel opening) {
     }
 
     /**
@@ -220,13 +219,14 @@ public final class Crowd implements AutoCloseable {
 
     private Begun begin(SyntheticPeer peer, int number, long capacitySat, int height) {
         Bytes32 random = seed.secret("channel " + number);
-        ChannelSigner signer = signer(seed, random);
-        PureChannel opening = new PureChannel(ChannelState.NEW, context(peer.nodeId(), signer, height), peer::send);
+        LocalChannelSigner signer = signer(seed, random);
+        PureChannel opening = new PureChannel(ChannelState.NEW, context(peer.nodeId(), signer, height), signer,
+                peer::send);
         peer.open(opening(random, capacitySat), opening);
         return new Begun(peer, signer, opening);
     }
 
-    static ChannelSigner signer(NodeSeed seed, Bytes32 random) {
+    static LocalChannelSigner signer(NodeSeed seed, Bytes32 random) {
         return new LocalChannelSigner(ChannelKeys.derive(seed, random.toBytes().slice(0, ChannelKeys.PATH_SIZE)));
     }
 
@@ -262,7 +262,7 @@ public final class Crowd implements AutoCloseable {
         List<CompletableFuture<Void>> closed = new ArrayList<>();
         peers.forEach(peer -> closed.add(peer.close(channel -> new PureChannel(
                 normal(channel.commitments(), channel.place()), context(peer.nodeId(), channel.signer(), height),
-                peer::send))));
+                channel.signer(), peer::send))));
         await("the hub to close channels", closed);
         coins.mineBlocks(DEPTH);
     }
@@ -300,7 +300,7 @@ public final class Crowd implements AutoCloseable {
     }
 
     /** As this node sees the world, whose keys are the signer's. */
-    Context context(PublicKey nodeId, ChannelSigner signer, int height) {
+    Context context(PublicKey nodeId, LocalChannelSigner signer, int height) {
         Relay nowhere = (incoming, payload, refused, tip) ->
                 new Relay.Choice.Decline(new FailureMessage.UnknownNextPeer());
         return new Context(nodeId, height, height, 0, System.currentTimeMillis(), PER_KW, new Feerates(),

@@ -1,19 +1,20 @@
 package lnhub.load.peer;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import lnhub.protocol.channel.fsm.Channel;
+import lnhub.actors.node.InMemoryChannel;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
-import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
-import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Normal;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.signer.LocalChannelSigner;
+import lnhub.protocol.signer.LocalNodeSigner;
+import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
@@ -25,29 +26,31 @@ import lnhub.protocol.wire.Message;
  * transaction: it is published by whoever made it, once all have signed.
  */
 final class PureChannel {
-    private final Context context;
+    /** These channels are never deep enough to be announced, so any node key will do. */
+    private static final NodeSigner NO_ANNOUNCEMENTS =
+            new LocalNodeSigner(PrivateKey.wrap(Hashes.sha256(new byte[0]).toArray()));
+
+    private final InMemoryChannel channel;
     private final Consumer<Message> connection;
-    private final Consumer<Event.Recorded> journal;
     private final CompletableFuture<Effect.FundChannel> wanted = new CompletableFuture<>();
     private final CompletableFuture<Void> signed = new CompletableFuture<>();
     private final CompletableFuture<Normal> opened = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
-    private final Deque<Command> commands = new ArrayDeque<>();
-    private ChannelState state;
-    private Link link = Link.DOWN;
     private boolean closing;
 
     /** @param state {@link ChannelState#NEW}, or as far as it is. */
-    PureChannel(ChannelState state, Context context, Consumer<Message> connection) {
-        this(state, context, connection, events -> { });
+    PureChannel(ChannelState state, Context context, LocalChannelSigner signer, Consumer<Message> connection) {
+        this(state, context, signer, connection, events -> { });
     }
 
     /** @param journal told of all that it records */
-    PureChannel(ChannelState state, Context context, Consumer<Message> connection, Consumer<Event.Recorded> journal) {
-        this.state = state;
-        this.context = context;
+    PureChannel(ChannelState state, Context context, LocalChannelSigner signer, Consumer<Message> connection,
+            Consumer<Event.Recorded> journal) {
         this.connection = connection;
-        this.journal = journal;
+        this.channel = new InMemoryChannel(state, context, signer, NO_ANNOUNCEMENTS, (before, record) -> {
+            journal.accept(record);
+            return before.apply(record);
+        }, this::run);
     }
 
     /** Over a new connection. */
@@ -100,7 +103,7 @@ final class PureChannel {
 
     /** As soon as the hub has said where it is. */
     synchronized void closeWhenUp() {
-        if (link.isUp() && !closing) {
+        if (channel.link().isUp() && !closing) {
             closing = true;
             run(new Command.Close());
         }
@@ -114,19 +117,9 @@ final class PureChannel {
         closed.completeExceptionally(reason);
     }
 
-    private synchronized void run(Command first) {
-        commands.add(first);
-        while (!commands.isEmpty()) {
-            Decision decision = Channel.decide(state, commands.remove(), link, context);
-            if (decision instanceof Decision.Recorded recorded) {
-                Event.Recorded events = new Event.Recorded(recorded.events());
-                state = state.apply(events);
-                journal.accept(events);
-            }
-            link = decision.link();
-            decision.effects().forEach(this::run);
-        }
-        switch (state) {
+    private synchronized void run(Command command) {
+        channel.tell(command);
+        switch (channel.state()) {
             case Normal open -> opened.complete(open);
             case Closing agreed -> closed.complete(null);
             default -> { }

@@ -11,8 +11,8 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.crypto.NodeSeed;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -73,7 +73,7 @@ public final class ReadyMadeChannels {
     private final class Pair {
         private final SyntheticPeer peer;
         private final int number;
-        private final ChannelSigner signer;
+        private final LocalChannelSigner signer;
         private final ChannelRef ref;
         private final List<Event> events = new ArrayList<>();
         private final PureChannel theirs;
@@ -87,9 +87,11 @@ public final class ReadyMadeChannels {
             Bytes32 random = crowd.seed().secret("ready made channel " + number + " of " + peer);
             this.signer = Crowd.signer(crowd.seed(), random);
             this.ref = ChannelRef.with(peer.nodeId().toArray(), random);
-            this.theirs = new PureChannel(ChannelState.NEW, crowd.context(peer.nodeId(), signer, height), this::toHub);
+            this.theirs = new PureChannel(ChannelState.NEW, crowd.context(peer.nodeId(), signer, height), signer,
+                    this::toHub);
+            LocalChannelSigner hubs = Crowd.signer(hub, random);
             this.ours = new PureChannel(ChannelState.NEW,
-                    crowd.context(crowd.hubId(), Crowd.signer(hub, random), height), this::toPeer,
+                    crowd.context(crowd.hubId(), hubs, height), hubs, this::toPeer,
                     recorded -> events.addAll(recorded.events()));
             theirs.open(crowd.opening(random, capacitySat));
         }

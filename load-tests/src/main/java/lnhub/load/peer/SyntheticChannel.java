@@ -14,11 +14,11 @@ import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.Stage;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
@@ -44,7 +44,7 @@ public final class SyntheticChannel {
     /** In each direction (BOLT 2, max_accepted_htlcs). */
     public static final int SLOTS = 483;
 
-    private final ChannelSigner signer;
+    private final LocalChannelSigner signer;
     private final ShortChannelId place;
     private final Payments payments;
     private final Habits habits;
@@ -86,7 +86,7 @@ public final class SyntheticChannel {
     }
 
     /** @param connection sends to the hub, if it is there */
-    SyntheticChannel(Commitments commitments, ChannelSigner signer, ShortChannelId place, Payments payments,
+    SyntheticChannel(Commitments commitments, LocalChannelSigner signer, ShortChannelId place, Payments payments,
             Habits habits, Consumer<Message> connection) {
         this.commitments = commitments;
         this.signer = signer;
@@ -114,7 +114,11 @@ public final class SyntheticChannel {
         return commitments;
     }
 
-    ChannelSigner signer() {
+    private CommitmentSigned commitmentSigned(Commitments next, View view) {
+        return (CommitmentSigned) signer.sign(CommitmentTransactions.commitmentSigned(next, view));
+    }
+
+    LocalChannelSigner signer() {
         return signer;
     }
 
@@ -209,8 +213,7 @@ public final class SyntheticChannel {
     private synchronized void sign() {
         signing = false;
         if (isSignatureDue()) {
-            CommitmentSigned message = CommitmentTransactions.sign(commitments.proposing(proposed, List.of()), signer,
-                    View.REMOTE_NEXT);
+            CommitmentSigned message = commitmentSigned(commitments.proposing(proposed, List.of()), View.REMOTE_NEXT);
             habits.heard.toVerify.add(message.htlcSignatures().size());
             commitments = commitments.commitmentSent(proposed);
             proposed = new ArrayList<>();
@@ -273,7 +276,8 @@ public final class SyntheticChannel {
             }
         }
         if (signaturesHeard++ % habits.checkEvery == 0) {
-            CommitmentTransactions.faultIn(commitments.proposing(List.of(), heard), signer, message)
+            CommitmentTransactions.faultIn(
+                    CommitmentTransactions.nextLocal(commitments.proposing(List.of(), heard), message), signer)
                     .ifPresent(fault -> {
                         throw new IllegalStateException("the hub's commitment_signed: " + fault);
                     });
@@ -335,7 +339,7 @@ public final class SyntheticChannel {
         }
         if (commitment) {
             commitments.unacked().forEach(update -> send(update.toMessage(channelId())));
-            send(CommitmentTransactions.sign(commitments, signer, View.REMOTE_SIGNED));
+            send(commitmentSigned(commitments, View.REMOTE_SIGNED));
         }
         if (revocation && !commitments.commitmentSentLast()) {
             send(revocation());

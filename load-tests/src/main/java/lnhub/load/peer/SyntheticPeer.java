@@ -18,10 +18,10 @@ import lnhub.node.transport.LightningTransport;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onionmessage.MessageOnion;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -337,7 +337,7 @@ public final class SyntheticPeer {
         opening.fund(transaction, funding);
     }
 
-    void opened(PureChannel opening, Normal open, ChannelSigner signer, ShortChannelId place) {
+    void opened(PureChannel opening, Normal open, LocalChannelSigner signer, ShortChannelId place) {
         SyntheticChannel channel = new SyntheticChannel(open.funded().commitments(), signer, place, crowd.payments(),
                 crowd.habits(), this::send);
         byId.put(channel.channelId(), channel);

@@ -40,13 +40,14 @@ final class BusyChannel {
 
     /** What the payer sends for all of them. */
     CommitmentSigned sign() {
-        return CommitmentTransactions.sign(ofPayer.proposing(proposed, List.of()), ends.funderKeys(),
-                View.REMOTE_NEXT);
+        return (CommitmentSigned) ends.funderKeys().sign(
+                CommitmentTransactions.commitmentSigned(ofPayer.proposing(proposed, List.of()), View.REMOTE_NEXT));
     }
 
     /** Whether the payee finds that right. */
     boolean isRight(CommitmentSigned message) {
-        return CommitmentTransactions.faultIn(ofPayee.proposing(List.of(), heard), ends.fundeeKeys(), message)
+        return CommitmentTransactions.faultIn(
+                CommitmentTransactions.nextLocal(ofPayee.proposing(List.of(), heard), message), ends.fundeeKeys())
                 .isEmpty();
     }
 }

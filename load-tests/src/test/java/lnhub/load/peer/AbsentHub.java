@@ -18,11 +18,12 @@ import lnhub.persistence.tables.JournalWriter;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Normal;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.signer.LocalChannelSigner;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelReestablish;
@@ -49,11 +50,11 @@ public final class AbsentHub implements AutoCloseable {
                 payments);
         for (int i = 0; i < peers; i++) {
             TwoEnds ends = TwoEnds.open(i);
-            ChannelSigner hub = ends.fundeeKeys();
+            LocalChannelSigner hub = ends.fundeeKeys();
             Normal open = Crowd.normal(ends.funder().commitmentSent(List.of())
                     .revocationReceived(hub.commitmentSecret(0), hub.commitmentPoint(2)), place(i));
             SyntheticPeer peer = crowd.peers().get(i);
-            peer.opened(new PureChannel(open, null, peer::send), open, ends.funderKeys(), place(i));
+            peer.opened(new PureChannel(open, null, null, peer::send), open, ends.funderKeys(), place(i));
             peer.remember(new ChannelUpdate(ends.funder().funding().signature(), crowd.chainHash(), place(i), 0, 1, 0,
                     80, 1, 1_000, 1, TwoEnds.CAPACITY_SAT * 1000, Bytes.EMPTY));
         }
@@ -77,7 +78,7 @@ public final class AbsentHub implements AutoCloseable {
 
     public void reestablish(int channel) {
         SyntheticChannel theirs = channels().get(channel);
-        ChannelSigner keys = TwoEnds.open(channel).funderKeys();
+        LocalChannelSigner keys = TwoEnds.open(channel).funderKeys();
         theirs.message(new ChannelReestablish(theirs.channelId(), 2, 0, keys.commitmentSecret(0),
                 keys.commitmentPoint(0), TlvStream.EMPTY));
     }
@@ -133,8 +134,9 @@ public final class AbsentHub implements AutoCloseable {
     }
 
     /** As bitcoind shows it. */
-    static JsonNode published(Commitments hub, ChannelSigner keys) {
-        ChainTransaction commitment = ChainTransaction.parse(CommitmentTransactions.signedLocal(hub, keys));
+    static JsonNode published(Commitments hub, LocalChannelSigner keys) {
+        Unsigned.LocalCommitment ours = CommitmentTransactions.toPublish(hub, keys);
+        ChainTransaction commitment = ChainTransaction.parse(ours.signed(keys.answer(ours.requests())));
         ChainTransaction.Input input = commitment.inputs().getFirst();
         ObjectNode shown = JsonNodeFactory.instance.objectNode()
                 .put("locktime", Integer.toUnsignedLong(commitment.lockTime()));

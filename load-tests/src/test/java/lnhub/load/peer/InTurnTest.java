@@ -23,7 +23,7 @@ class InTurnTest implements Flood.Onlooker {
             TwoEnds ends = TwoEnds.open(2);
             ShortChannelId place = ShortChannelId.of(1, 1, 2);
             var open = Crowd.normal(ends.funder(), place);
-            payer.opened(new PureChannel(open, null, payer::send), open, ends.funderKeys(), place);
+            payer.opened(new PureChannel(open, null, null, payer::send), open, ends.funderKeys(), place);
             new ByHand(flood, hub).send();
             SyntheticChannel first = waitedFor;
             new ByHand(flood, hub).send();

@@ -12,12 +12,12 @@ import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.candidates.FormerFunding;
 import lnhub.protocol.channel.candidates.PendingSplice;
 import lnhub.protocol.channel.candidates.SpliceAttempt;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.enforcement.OnChainProceeds;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.interactivetx.Owner;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.transactions.LndKeyPath;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ChannelRef;
@@ -33,13 +33,13 @@ import lnhub.protocol.units.ShortChannelId;
 public record ChannelAccount(ChannelRef ref, ChannelLabel label, List<Movement> movements, Optional<OutPoint> spliced,
         Optional<Remainder> remainder) {
 
-    public static ChannelAccount of(Live state, ChannelSigner signer) {
+    public static ChannelAccount of(Live state, ChannelPublicKeys keys) {
         Funded funded = state.funded();
         List<Movement> movements = new ArrayList<>(opening(state));
         funded.splices().pending().flatMap(splice -> splice(funded, splice)).ifPresent(movements::add);
         Optional<Remainder> remainder = Optional.empty();
         if (state instanceof OnChain onChain && onChain.spend().isPresent()) {
-            ChannelClose close = new ChannelClose(onChain, OnChainProceeds.of(onChain, signer).orElseThrow());
+            ChannelClose close = new ChannelClose(onChain, OnChainProceeds.of(onChain, keys).orElseThrow());
             movements.addAll(close.movements());
             remainder = Optional.of(close.remainder());
         }

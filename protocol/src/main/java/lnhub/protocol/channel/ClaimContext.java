@@ -1,7 +1,7 @@
 package lnhub.protocol.channel;
 
 import java.util.Optional;
-import lnhub.protocol.channel.commitment.ChannelSigner;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.units.Bytes;
 
 /** The part of the {@link Context} that the claims of a channel on chain depend on. */
@@ -12,7 +12,7 @@ public interface ClaimContext {
 
     Context.Feerates feerates();
 
-    ChannelSigner signer();
+    ChannelPublicKeys keys();
 
     Optional<Bytes> walletScript();
 

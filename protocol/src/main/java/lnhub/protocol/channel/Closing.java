@@ -1,8 +1,8 @@
 package lnhub.protocol.channel;
 
 import java.util.Optional;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelMessage;
@@ -31,9 +31,9 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
 
     /** No commitment is signed from here on, but an older database comes here by finding the close in the mempool. */
     @Override
-    public Optional<Command> lossProvedBy(ChannelMessage message, ChannelSigner signer) {
+    public Optional<Command> lossProvedBy(ChannelMessage message, ChannelPublicKeys keys) {
         return message instanceof ChannelReestablish theirs
-                && ReestablishNumbers.provesLoss(funded.commitments(), theirs, signer)
+                && ReestablishNumbers.provesLoss(funded.commitments(), theirs, keys)
                 ? Optional.of(new Command.FromPeer(theirs)) : Optional.empty();
     }
 

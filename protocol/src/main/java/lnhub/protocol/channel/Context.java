@@ -3,16 +3,14 @@ package lnhub.protocol.channel;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import lnhub.protocol.blinding.Unblinder;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.channel.limits.LimitContext;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.onion.PeelResult;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.wire.ChannelAnnouncement;
 
 /**
  * The world as a decision may see it; everything that is not the channel's own state.
@@ -31,17 +29,17 @@ import lnhub.protocol.wire.ChannelAnnouncement;
  */
 public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines, int followedSince,
         long nowMs, long steadyMs, int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy,
-        ChannelSigner signer, NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript, int cltvExpiryDelta,
+        ChannelPublicKeys keys, NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript, int cltvExpiryDelta,
         HtlcRoom room, Capabilities capabilities)
         implements LimitContext, ClaimContext {
     public static final int USUAL_CLTV_EXPIRY_DELTA = 80;
 
     /** For a node that forwards nothing, or by the usual terms. */
     public Context(PublicKey nodeId, int blockHeight, int heightForDeadlines, int followedSince, long nowMs,
-            int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy, ChannelSigner signer,
+            int feeratePerKw, Feerates feerates, Bytes32 chainHash, ChannelPolicy policy, ChannelPublicKeys keys,
             NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript) {
         this(nodeId, blockHeight, heightForDeadlines, followedSince, nowMs, nowMs, feeratePerKw, feerates, chainHash,
-                policy, signer, nodeKey, relay, walletScript, USUAL_CLTV_EXPIRY_DELTA, HtlcRoom.AMPLE,
+                policy, keys, nodeKey, relay, walletScript, USUAL_CLTV_EXPIRY_DELTA, HtlcRoom.AMPLE,
                 new Capabilities(false, false));
     }
 
@@ -112,8 +110,5 @@ public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines,
 
         /** The same for an HTLC whose onion was accepted: whatever others have brought since, it is no replay. */
         PeelResult peelAccepted(Bytes onion, Bytes32 paymentHash, Optional<PublicKey> pathKey);
-
-        /** Our node_signature (BOLT 7). */
-        Signature signChannelAnnouncement(ChannelAnnouncement announcement);
     }
 }

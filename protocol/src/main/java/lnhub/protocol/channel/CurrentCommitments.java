@@ -3,8 +3,8 @@ package lnhub.protocol.channel;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.units.Bytes32;
 
@@ -23,14 +23,14 @@ public record CurrentCommitments(Summary local, Summary remote, Optional<Summary
     }
 
     /** Empty for a channel that has lost data: what it knows may be revoked. */
-    public static Optional<CurrentCommitments> of(Live state, ChannelSigner signer) {
+    public static Optional<CurrentCommitments> of(Live state, ChannelPublicKeys keys) {
         if (state.isLost()) {
             return Optional.empty();
         }
         Commitments all = state.funded().commitments();
         Commitments.Remote remote = all.remote();
         return Optional.of(new CurrentCommitments(
-                Summary.of(CommitmentTransactions.local(all, signer, all.localNumber(), View.LOCAL)),
+                Summary.of(CommitmentTransactions.local(all, keys, all.localNumber(), View.LOCAL)),
                 Summary.of(CommitmentTransactions.remote(all, remote.point(), remote.number(), View.REMOTE)),
                 !remote.awaitingRevocation() ? Optional.empty() : Optional.of(Summary.of(CommitmentTransactions
                         .remote(all, remote.nextPoint(), remote.number() + 1, View.REMOTE_SIGNED)))));

@@ -59,26 +59,11 @@ public sealed interface Decision {
 
     /** The state once its events are recorded. */
     default ChannelState appliedTo(ChannelState before) {
-        ChannelState after = before;
-        for (Event event : events()) {
-            after = after.apply(event);
-        }
-        return after;
+        return before.apply(new Event.Recorded(events()));
     }
 
     /** The decision with more effects, run first. */
     static Decision then(Decision decision, Effect.Unbinding... first) {
-        return switch (decision) {
-            case Decision.Recorded recorded -> {
-                List<Effect> effects = new ArrayList<>(List.of(first));
-                effects.addAll(recorded.effects());
-                yield new Decision.Recorded(recorded.link(), recorded.events(), effects);
-            }
-            case Decision.Unrecorded unrecorded -> {
-                List<Effect.Unbinding> effects = new ArrayList<>(List.of(first));
-                effects.addAll(unrecorded.effects());
-                yield new Decision.Unrecorded(unrecorded.link(), effects);
-            }
-        };
+        return of(decision.link(), first).and(decision);
     }
 }

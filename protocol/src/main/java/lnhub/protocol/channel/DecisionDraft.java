@@ -38,11 +38,7 @@ public final class DecisionDraft {
 
     /** The state once the events so far have happened. */
     public ChannelState applyTo(ChannelState state) {
-        ChannelState after = state;
-        for (Event event : events) {
-            after = after.apply(event);
-        }
-        return after;
+        return state.apply(new Event.Recorded(events));
     }
 
     public Decision decision() {

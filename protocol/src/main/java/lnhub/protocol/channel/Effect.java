@@ -9,6 +9,8 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.interactivetx.SharedTransaction;
 import lnhub.protocol.onion.HopPayload;
+import lnhub.protocol.signer.SignerRequest;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
@@ -37,6 +39,13 @@ public sealed interface Effect {
     record SendBinding(Message message) implements Binding {
     }
 
+    /**
+     * The same, once the signer has signed it, or given its secret. A transaction goes back to the channel instead.
+     * None of a decision's effects runs before the signer has answered all of its requests.
+     */
+    record SignBinding(Unsigned unsigned) implements Binding {
+    }
+
     record PublishTx(Bytes transaction) implements Binding {
     }
 
@@ -46,6 +55,25 @@ public sealed interface Effect {
 
     /** Any other message, or one that durable state already explains. */
     record Send(Message message) implements Unbinding {
+    }
+
+    /** The same with a signature. So is a sweep, which binds nobody until it is recorded and published. */
+    record Sign(Unsigned unsigned) implements Unbinding {
+    }
+
+    /** A request whose answer completes nothing. */
+    record TellSigner(SignerRequest request) implements Unbinding {
+    }
+
+    /** Ping the peer. @param overNewConnection whether over the connection that is not in use yet */
+    record Ping(boolean overNewConnection) implements Unbinding {
+    }
+
+    /** The new connection takes the place of the one in use, if any. */
+    record UseNewConnection() implements Unbinding {
+    }
+
+    record CloseNewConnection(String reason) implements Unbinding {
     }
 
     /** Publish again what was recorded before. */

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.PublishedClaim;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -93,6 +93,12 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
         return new OnChain(funded, close, reason, true, facts, resolved, failed, claims);
     }
 
+    /** Whether the force close is stored, but not yet the signer's answer. */
+    public boolean awaitsOurSignature() {
+        return transaction.filter(raw -> ChainTransaction.parse(raw).inputs().getFirst().witness().isEmpty())
+                .isPresent();
+    }
+
     public boolean publishesMutualClose() {
         return transaction.filter(ClosingTransaction::isMutualClose).isPresent();
     }
@@ -154,9 +160,9 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
 
     /** Nothing is signed from here on, but what was closed may have been an old state: see {@link #answer}. */
     @Override
-    public Optional<Command> lossProvedBy(ChannelMessage message, ChannelSigner signer) {
+    public Optional<Command> lossProvedBy(ChannelMessage message, ChannelPublicKeys keys) {
         return !lost && message instanceof ChannelReestablish theirs
-                && ReestablishNumbers.provesLoss(funded.commitments(), theirs, signer)
+                && ReestablishNumbers.provesLoss(funded.commitments(), theirs, keys)
                 ? Optional.of(new Command.FromPeer(theirs)) : Optional.empty();
     }
 

@@ -1,8 +1,10 @@
 package lnhub.protocol.channel;
 
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.limits.Violation;
+import lnhub.protocol.crypto.PrivateKey;
+import lnhub.protocol.crypto.Secp256k1;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.wire.ChannelReestablish;
 
 /** What the numbers in a channel_reestablish mean for us (BOLT 2, "Message Retransmission"). */
@@ -25,10 +27,10 @@ public sealed interface ReestablishNumbers {
         }
     }
 
-    static ReestablishNumbers of(Commitments ours, ChannelReestablish theirs, ChannelSigner signer) {
+    static ReestablishNumbers of(Commitments ours, ChannelReestablish theirs, ChannelPublicKeys keys) {
         long sentRevocations = ours.localNumber();
         long expected = theirs.nextRevocationNumber();
-        if (provesLoss(ours, theirs, signer)) {
+        if (provesLoss(ours, theirs, keys)) {
             return new WeAreBehind(loss(ours, theirs));
         }
         if (theirs.nextCommitmentNumber() == 0) {
@@ -38,7 +40,9 @@ public sealed interface ReestablishNumbers {
             throw Violation.fail("next_revocation_number " + Long.toUnsignedString(expected)
                     + " is more than " + sentRevocations + " and not proven by a secret");
         }
-        checkLastSecret(theirs, signer, expected);
+        if (expected > 0 && !hasOurSecret(theirs, keys)) {
+            throw Violation.fail("your_last_per_commitment_secret is not the one of commitment " + (expected - 1));
+        }
         if (expected < sentRevocations - 1) {
             return new PeerIsBehind("next_revocation_number " + expected + PeerIsBehind.TOO_OLD + "are at "
                     + sentRevocations);
@@ -53,10 +57,16 @@ public sealed interface ReestablishNumbers {
     }
 
     /** Only we can have given away the secret of our current commitment, or of a later one. */
-    static boolean provesLoss(Commitments ours, ChannelReestablish theirs, ChannelSigner signer) {
+    static boolean provesLoss(Commitments ours, ChannelReestablish theirs, ChannelPublicKeys keys) {
         long expected = theirs.nextRevocationNumber();
-        return expected > ours.localNumber() && expected < 1L << 48
-                && theirs.yourLastPerCommitmentSecret().equals(signer.commitmentSecret(expected - 1));
+        return expected > ours.localNumber() && expected < 1L << 48 && hasOurSecret(theirs, keys);
+    }
+
+    /** By its point: the peer chooses the number, and the signer must never give the secret of an unrevoked one. */
+    private static boolean hasOurSecret(ChannelReestablish theirs, ChannelPublicKeys keys) {
+        PrivateKey secret = PrivateKey.wrap(theirs.yourLastPerCommitmentSecret().toArray());
+        return Secp256k1.isValid(secret)
+                && secret.publicKey().equals(keys.commitmentPoint(theirs.nextRevocationNumber() - 1));
     }
 
     private static ReestablishNumbers byCommitment(Commitments ours, ChannelReestablish theirs, boolean revokeAgain) {
@@ -75,13 +85,5 @@ public sealed interface ReestablishNumbers {
                     + (signed + 1));
         }
         return new Resume(revokeAgain, false);
-    }
-
-    private static void checkLastSecret(ChannelReestablish theirs, ChannelSigner signer, long expected) {
-        boolean right = expected == 0
-                || theirs.yourLastPerCommitmentSecret().equals(signer.commitmentSecret(expected - 1));
-        if (!right) {
-            throw Violation.fail("your_last_per_commitment_secret is not the one of commitment " + (expected - 1));
-        }
     }
 }

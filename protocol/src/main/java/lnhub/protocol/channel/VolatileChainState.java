@@ -17,11 +17,13 @@ import lnhub.protocol.units.Bytes;
  *     first: it is answered when this channel has been told as much of the chain
  * @param haste what the operator wants the close to pay
  * @param splice the candidate of a pending splice that was last seen in the mempool
+ * @param ourCommitment the last that the signer has signed and no event holds: that on such a candidate
  */
 public record VolatileChainState(OptionalInt height, Optional<Seen> spend, boolean unfunded,
-        Map<Origin, Integer> expiring, Optional<Command.Hasten> haste, Optional<Bytes> splice) {
+        Map<Origin, Integer> expiring, Optional<Command.Hasten> haste, Optional<Bytes> splice,
+        Optional<Bytes> ourCommitment) {
     public static final VolatileChainState UNKNOWN = new VolatileChainState(OptionalInt.empty(), Optional.empty(),
-            false, Map.of(), Optional.empty(), Optional.empty());
+            false, Map.of(), Optional.empty(), Optional.empty(), Optional.empty());
 
     /**
      * A transaction of the mempool: it may be gone since.
@@ -32,32 +34,36 @@ public record VolatileChainState(OptionalInt height, Optional<Seen> spend, boole
     }
 
     public VolatileChainState at(OptionalInt told) {
-        return new VolatileChainState(told, spend, unfunded, expiring, haste, splice);
+        return new VolatileChainState(told, spend, unfunded, expiring, haste, splice, ourCommitment);
     }
 
     public VolatileChainState with(Optional<Seen> seen) {
-        return new VolatileChainState(height, seen, unfunded, expiring, haste, splice);
+        return new VolatileChainState(height, seen, unfunded, expiring, haste, splice, ourCommitment);
     }
 
     VolatileChainState unfunded(boolean notDeep) {
-        return new VolatileChainState(height, spend, notDeep, expiring, haste, splice);
+        return new VolatileChainState(height, spend, notDeep, expiring, haste, splice, ourCommitment);
     }
 
     public VolatileChainState with(Map<Origin, Integer> awaited) {
-        return new VolatileChainState(height, spend, unfunded, awaited, haste, splice);
+        return new VolatileChainState(height, spend, unfunded, awaited, haste, splice, ourCommitment);
     }
 
     public VolatileChainState with(Command.Hasten wanted) {
-        return new VolatileChainState(height, spend, unfunded, expiring, Optional.of(wanted), splice);
+        return new VolatileChainState(height, spend, unfunded, expiring, Optional.of(wanted), splice, ourCommitment);
     }
 
     public VolatileChainState withSplice(Bytes candidate) {
-        return new VolatileChainState(height, spend, unfunded, expiring, haste, Optional.of(candidate));
+        return new VolatileChainState(height, spend, unfunded, expiring, haste, Optional.of(candidate), ourCommitment);
     }
 
     /** For another funding output: until the watcher has looked it up, it may be spent already. */
     public VolatileChainState onAnotherFunding() {
         return new VolatileChainState(OptionalInt.empty(), Optional.empty(), unfunded, expiring, haste,
-                Optional.empty());
+                Optional.empty(), Optional.empty());
+    }
+
+    public VolatileChainState withOurCommitment(Bytes signed) {
+        return new VolatileChainState(height, spend, unfunded, expiring, haste, splice, Optional.of(signed));
     }
 }

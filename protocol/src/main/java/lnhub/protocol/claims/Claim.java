@@ -80,7 +80,7 @@ public record Claim(Kind kind, OutPoint outPoint, long amountSat, Bytes scriptCo
                 UnsignedTransaction.DEFAULT_VERSION);
     }
 
-    boolean needsSignature() {
+    public boolean needsSignature() {
         return !(key instanceof SigningKey.None);
     }
 

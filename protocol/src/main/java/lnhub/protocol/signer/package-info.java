@@ -1,4 +1,5 @@
 /**
- * The holder of the node key. The keys of channels and of the wallet are not here, nor is where the key comes from.
+ * The holders of the node key and of each channel's keys, and what a channel asks of its signer. The wallet's keys are
+ * not here, nor is where keys come from.
  */
 package lnhub.protocol.signer;

@@ -30,7 +30,7 @@ class DecisionTest {
         both.retainAll(binding);
         assertThat(both).isEmpty();
         assertThat(binding).containsExactlyInAnyOrder(Effect.SendBinding.class, Effect.PublishTx.class,
-                Effect.PublishClaim.class);
+                Effect.PublishClaim.class, Effect.SignBinding.class);
     }
 
     @Test

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.fsm.Channel;
 import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.onion.FailureMessage;
@@ -124,7 +124,7 @@ class ReceiptsTest {
 
     @Test
     void aPenaltyCollectsIt() {
-        Bytes revoked = CommitmentTransactions.signedLocal(pair.bob.commitments(), pair.bob.node.signer(pair.bob.ref));
+        Bytes revoked = Signed.localCommitment(pair.bob.commitments(), pair.bob.node.signer(pair.bob.ref));
         hold(LARGE_MSAT);
         pair.disconnect();
         release();

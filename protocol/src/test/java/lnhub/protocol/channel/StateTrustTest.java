@@ -3,10 +3,10 @@ package lnhub.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.CommitmentSigned;
@@ -59,7 +59,7 @@ class StateTrustTest {
     @EnumSource(Sign.class)
     void aLostStateClaimsFromThePeersCommitment(Sign sign) {
         lose(sign);
-        Bytes theirs = CommitmentTransactions.signedLocal(pair.bob.commitments(), pair.bob.node.signer(pair.bob.ref));
+        Bytes theirs = Signed.localCommitment(pair.bob.commitments(), pair.bob.node.signer(pair.bob.ref));
         hub.tell(new Command.OutputSpent(pair.funding, theirs, TestNode.HEIGHT, Onions.hash(9)));
         hub.tell(new Command.PayDebts());
         hub.sweep();

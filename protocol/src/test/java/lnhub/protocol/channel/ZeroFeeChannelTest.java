@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.forwarding.CommitmentFeerate;
 import lnhub.protocol.channel.kit.ChainEnd;
 import lnhub.protocol.channel.kit.ChainedPair;
@@ -15,6 +14,7 @@ import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Pair;
 import lnhub.protocol.channel.kit.Records;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.kit.TestWallet;
@@ -197,7 +197,7 @@ class ZeroFeeChannelTest {
         pair.exchange();
         for (End end : List.of(pair.alice, pair.bob)) {
             assertThat(end.commitments().offered().htlcs()).hasSize(114);
-            Bytes signed = CommitmentTransactions.signedLocal(end.commitments(), end.node.signer(end.ref));
+            Bytes signed = Signed.localCommitment(end.commitments(), end.node.signer(end.ref));
             assertThat(ChainTransaction.parse(signed).outputs()).as("HTLCs, balances and the anchor").hasSize(231);
             assertThat(Interpreter.parse(signed).weight()).isLessThanOrEqualTo(40_000);
         }

@@ -3,10 +3,10 @@ package lnhub.protocol.tower;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.End;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.SplicedPair;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.claims.ChainTransaction;
@@ -36,7 +36,7 @@ class JusticeTransactionTest {
     }
 
     private static Bytes commitment(End end) {
-        return CommitmentTransactions.signedLocal(end.commitments(), end.node.signer(end.ref));
+        return Signed.localCommitment(end.commitments(), end.node.signer(end.ref));
     }
 
     private static Bytes script(int length) {
@@ -85,8 +85,8 @@ class JusticeTransactionTest {
         channel.bob.spliceIn(1_000_000);
         channel.exchange();
         Commitments bobs = channel.bob.end.commitments();
-        List<Bytes32> txids = bobs.fundings().stream().map(funding -> ChainTransaction.parse(CommitmentTransactions
-                .signedLocal(bobs.on(funding), channel.bob.end.node.signer(channel.bob.end.ref))).txid()).toList();
+        List<Bytes32> txids = bobs.fundings().stream().map(funding -> ChainTransaction.parse(Signed
+                .localCommitment(bobs.on(funding), channel.bob.end.node.signer(channel.bob.end.ref))).txid()).toList();
 
         assertThat(nextRevoked(channel, channel.bob)).hasSize(2)
                 .extracting(state -> state.breach().orElseThrow().txid()).isEqualTo(txids);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Set;
-import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.NodeSeed;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 

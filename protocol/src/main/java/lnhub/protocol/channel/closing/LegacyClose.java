@@ -10,15 +10,14 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Link;
-import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Secp256k1;
-import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.SignerRequest;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.transactions.TransactionOutput;
-import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelTlvs;
 import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.Shutdown;
@@ -131,8 +130,9 @@ public record LegacyClose(Funded funded) {
             return Decision.none(link);
         }
         Decision decision = received(message, link, context);
-        return decision.events().stream().anyMatch(Event.ClosingAgreed.class::isInstance) ? decision
-                : Decision.none(link);
+        boolean agrees = decision.effects().stream()
+                .anyMatch(effect -> effect instanceof Effect.SignBinding(Unsigned.MutualClose _));
+        return agrees ? decision : Decision.none(link);
     }
 
     /** As fundee, to a fee that no mempool takes: one that it does, if the funder would pay that. */
@@ -179,31 +179,26 @@ public record LegacyClose(Funded funded) {
     private Decision propose(long wantedSat, Link link, Context context) {
         boolean halves = funded.params().funder() && balanceSat(true) - wantedSat == balanceSat(false);
         long feeSat = halves ? wantedSat + 1 : wantedSat;
-        Signature signature = context.signer().signClosing(closing(feeSat, highestDustSat()));
         return Decision.recorded(link.with(link.closingFees().sending(feeSat)), new Event.ClosingSignedSent(feeSat),
-                new Effect.SendBinding(message(signature, feeSat, link, context)));
+                closingSigned(closing(feeSat, highestDustSat()), feeSat, context));
     }
 
     /** With the range that we take: LDK picks the highest fee in it, so it ends with what we propose. */
-    private ClosingSigned message(Signature signature, long feeSat, Link link, Context context) {
+    private Effect.SignBinding closingSigned(ClosingTransaction closing, long feeSat, Context context) {
         ChannelTlvs.FeeRange range = funded.params().funder()
                 ? new ChannelTlvs.FeeRange(lowestSat(feeSat, context), feeSat)
                 : new ChannelTlvs.FeeRange(Math.min(feeSat, relayingSat(context)), Long.MAX_VALUE);
-        return new ClosingSigned(funded.params().channelId(), feeSat, signature, ChannelTlvs.ofFeeRange(range));
+        return new Effect.SignBinding(new Unsigned.ToPeer(new ClosingSigned(funded.params().channelId(), feeSat,
+                Unsigned.BLANK, ChannelTlvs.ofFeeRange(range)), new SignerRequest.SignClosing(closing)));
     }
 
     private Decision agree(ClosingTransaction closing, ClosingSigned message, Link link, Context context) {
-        Signature ours = context.signer().signClosing(closing);
-        Bytes transaction = closing.signed(ours, message.signature());
-        List<Effect> effects = new ArrayList<>();
-        if (link.closingFees().sentSat() != message.feeSat()) {
-            effects.add(new Effect.SendBinding(message(ours, message.feeSat(), link, context)));
-        }
-        effects.add(new Effect.PublishTx(transaction));
-        effects.add(Live.watch(funded));
-        effects.add(new Effect.Answer(new Effect.Outcome.ClosePublished(closing.txid())));
-        ClosingFees agreed = link.closingFees().receiving(message.feeSat()).sending(message.feeSat());
-        return new Decision.Recorded(link.with(agreed), List.of(new Event.ClosingAgreed(transaction)), effects);
+        long feeSat = message.feeSat();
+        Event event = new Event.ClosingSignedSent(feeSat);
+        Link agreed = link.with(link.closingFees().receiving(feeSat).sending(feeSat));
+        Effect complete = new Effect.SignBinding(new Unsigned.MutualClose(closing, message.signature()));
+        return link.closingFees().sentSat() == feeSat ? Decision.recorded(agreed, event, complete)
+                : Decision.recorded(agreed, event, closingSigned(closing, feeSat, context), complete);
     }
 
     /**

@@ -22,6 +22,8 @@ import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.SignerRequest;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ClosingComplete;
@@ -165,9 +167,10 @@ public record SimpleClose(Live state) {
     }
 
     private Decision propose(long feeSat, Link link, Context context) {
-        ClosingComplete proposal = terms().proposal(feeSat, terms().mostSat(), context);
+        Unsigned.ToPeer unsigned = terms().proposal(feeSat, terms().mostSat(), context);
+        ClosingComplete proposal = (ClosingComplete) unsigned.blank();
         return Decision.recorded(link.with(link.closingProposals().sent(proposal, context.steadyMs())),
-                new Event.ClosingSignedSent(proposal.feeSat()), new Effect.SendBinding(proposal));
+                new Event.ClosingSignedSent(proposal.feeSat()), new Effect.SignBinding(unsigned));
     }
 
     /** The field is not checked: lnd answers closee_output_only in that of closer_and_closee_outputs. */
@@ -179,11 +182,10 @@ public record SimpleClose(Live state) {
                 .flatMap(outputs -> outputs.signatureIn(message.tlvs()).stream()).toList();
         Violation.check(signatures.size() == 1, "closing_sig must have one signature");
         for (ClosingOutputs outputs : ClosingOutputs.values()) {
-            Optional<Signature> ours = outputs.signatureIn(proposal.tlvs());
             ClosingTransaction closing = terms().transaction(proposal, outputs, true);
-            if (ours.isPresent() && isSigned(closing, signatures.getFirst())) {
-                return agree(closing.signed(ours.get(), signatures.getFirst()),
-                        link.with(link.closingProposals().accepted()));
+            if (outputs.signatureIn(proposal.tlvs()).isPresent() && isSigned(closing, signatures.getFirst())) {
+                return Decision.of(link.with(link.closingProposals().accepted()),
+                        new Effect.Sign(new Unsigned.MutualClose(closing, signatures.getFirst())));
             }
         }
         throw Violation.warn("invalid signature of the closing transaction");
@@ -252,16 +254,19 @@ public record SimpleClose(Live state) {
         ClosingTransaction closing = terms().transaction(proposal, outputs, false);
         Violation.check(isSigned(closing, theirs), "invalid signature of the closing transaction");
 
-        Signature ours = context.signer().signClosing(closing);
         DecisionDraft draft = new DecisionDraft(link.with(link.closingProposals().answering(context.blockHeight())));
         if (!funded().remoteShutdown().orElseThrow().equals(proposal.closerScript())) {
             draft.event(new Event.ShutdownReceived(proposal.closerScript()));
         }
-        draft.bind(new Event.ClosingSignedSent(proposal.feeSat()),
-                new Effect.SendBinding(proposal.answer(ClosingOutputs.tlvs(Map.of(outputs, ours)))));
+        draft.bind(new Event.ClosingSignedSent(proposal.feeSat()), new Effect.SignBinding(new Unsigned.ToPeer(
+                proposal.answer(ClosingOutputs.tlvs(Map.of(outputs, Unsigned.BLANK))),
+                new SignerRequest.SignClosing(closing))));
         boolean relays = closing.isRelayable() && closing.pays(context.mempoolMinimum())
                 && isFinal(proposal.lockTime(), context);
-        return relays ? draft.decision().and(agree(closing.signed(ours, theirs), draft.link())) : draft.decision();
+        if (relays) {
+            draft.effect(new Effect.Sign(new Unsigned.MutualClose(closing, theirs)));
+        }
+        return draft.decision();
     }
 
     private static boolean isFinal(long lockTime, Context context) {
@@ -275,7 +280,8 @@ public record SimpleClose(Live state) {
         return Secp256k1.verify(closing.sighash(), theirs, funded().funding().remoteKey());
     }
 
-    private Decision agree(Bytes transaction, Link link) {
+    /** A close has both signatures, by either protocol. */
+    public Decision signed(Bytes transaction, Link link) {
         Event agreed = new Event.ClosingAgreed(transaction);
         Bytes best = ((Closing) state.apply(agreed)).transaction();
         return Decision.recorded(link, agreed, new Effect.PublishTx(transaction), Live.watch(funded()),

@@ -1,24 +1,24 @@
 package lnhub.protocol.channel.closing;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ClaimTransaction;
-import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.SignerRequest;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ClosingComplete;
 import lnhub.protocol.wire.ClosingOutputs;
-import lnhub.protocol.wire.TlvStream;
 
 /**
  * The transactions and fees of a close with option_simple_close (BOLT 3, "Closing Transaction"). Fees are the
@@ -41,7 +41,7 @@ record SimpleCloseTerms(Funded funded) {
     }
 
     /**
-     * Our closing_complete, signed.
+     * Our closing_complete.
      *
      * <p>A peer can relay all that we say to another channel of ours, which then has the other funding key. If both
      * signed one transaction, each taking the same output for its own, the other output would be the peer's. So the two
@@ -50,17 +50,16 @@ record SimpleCloseTerms(Funded funded) {
      *
      * @param wantedSat at most {@code mostSat}
      */
-    ClosingComplete proposal(long wantedSat, long mostSat, Context context) {
+    Unsigned.ToPeer proposal(long wantedSat, long mostSat, Context context) {
         boolean halves = balanceSat(true) - wantedSat == balanceSat(false);
         long feeSat = !halves ? wantedSat : wantedSat < mostSat ? wantedSat + 1 : wantedSat - 1;
         int parity = funded.params().funder() ? 0 : 1;
         int lockTime = Math.max(parity, context.blockHeight() - (context.blockHeight() + parity) % 2);
-        ClosingComplete unsigned = new ClosingComplete(funded.params().channelId(), script(true), script(false), feeSat,
-                lockTime, TlvStream.EMPTY);
-        Map<ClosingOutputs, Signature> signatures = offered(feeSat).stream().collect(Collectors.toMap(
-                outputs -> outputs, outputs -> context.signer().signClosing(transaction(unsigned, outputs, true))));
-        return new ClosingComplete(unsigned.channelId(), script(true), script(false), feeSat, lockTime,
-                ClosingOutputs.tlvs(signatures));
+        List<ClosingOutputs> offered = offered(feeSat).stream().sorted().toList();
+        ClosingComplete blank = new ClosingComplete(funded.params().channelId(), script(true), script(false), feeSat,
+                lockTime, ClosingOutputs.tlvs(offered.stream().collect(toMap(each -> each, _ -> Unsigned.BLANK))));
+        return new Unsigned.ToPeer(blank, offered.stream()
+                .<SignerRequest>map(each -> new SignerRequest.SignClosing(transaction(blank, each, true))).toList());
     }
 
     /** What we sign as closer: only the side with the lesser balance may lose its output (BOLT 2). */

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 import lnhub.protocol.channel.AwaitingReady;
 import lnhub.protocol.channel.AwaitingSignature;
+import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Command;
@@ -14,7 +15,6 @@ import lnhub.protocol.channel.DecisionDraft;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Funded;
-import lnhub.protocol.channel.FundingChain;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.NegotiatingClose;
@@ -38,6 +38,7 @@ import lnhub.protocol.channel.opening.FundingSignature;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.Warning;
@@ -150,8 +151,8 @@ public final class UnilateralClose {
     /** Without us: but a funder that has lost its data gets its money back only with our commitment. */
     private static Decision forget(AwaitingReady state, Link link, Context context, String reason) {
         DecisionDraft draft = new DecisionDraft(link);
-        draft.bind(new Event.FundingAbandoned(reason), new Effect.PublishTx(
-                CommitmentTransactions.signedLocal(state.funded().commitments(), context.signer())));
+        draft.bind(new Event.FundingAbandoned(reason), new Effect.SignBinding(
+                CommitmentTransactions.toPublish(state.funded().commitments(), context.keys())));
         return draft.decision();
     }
 
@@ -180,8 +181,7 @@ public final class UnilateralClose {
         if (reason.equals(Closed.GIVEN_UP)) {
             // The peer may forget it too, and nothing else spends the output. No later commitment revokes this one.
             draft.effect(new Effect.Alert("it is abandoned. Should its funding get into a block after all, restore it"
-                    + " from a backup and publish "
-                    + CommitmentTransactions.signedLocal(state.funded().commitments(), context.signer()).toHex()));
+                    + " from a backup: that publishes our commitment"));
         }
         return draft.decision();
     }
@@ -205,19 +205,30 @@ public final class UnilateralClose {
             return Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(UNTRUSTED_IMPORT)),
                     new Effect.Alert("it is not force closed (" + reason + "): " + UNTRUSTED_IMPORT));
         }
-        Bytes transaction = CommitmentTransactions.signedLocal(
-                new FundingChain(state.funded()).onEnforceable().commitments(), context.signer());
+        Unsigned.LocalCommitment ours = Enforcement.ourCommitment(state, context);
+        Bytes transaction = ours.build().unsignedTransaction();
         // Where it enters mempools by itself it waits from now on, whether or not anybody tells; unless the peer's is
         // there.
         boolean enters = state.funded().commitments().feeratePerKw() >= context.feerates().mempoolMinimum();
         Link waiting = !enters || link.chain().spend().isPresent() ? link
                 : link.seeing(new VolatileChainState.Seen(transaction, context.blockHeight()));
         DecisionDraft draft = new DecisionDraft(waiting.disconnected());
-        draft.bind(new Event.ForceCloseStarted(reason, transaction), new Effect.PublishTx(transaction));
+        draft.bind(new Event.ForceCloseStarted(reason, transaction), new Effect.SignBinding(ours));
         draft.effect(new Effect.Answer(
                 new Effect.Outcome.ClosePublished(ChainTransaction.parse(transaction).txid())));
         Disconnection.drop(state, link, draft);
         return begin(state, link, draft, context);
+    }
+
+    /** The signer has signed our commitment. A force close stores it, so that it is published without the signer. */
+    public static Decision signed(ChannelState state, Unsigned.LocalCommitment ours, Bytes signed, Link link) {
+        Bytes unsigned = ours.build().unsignedTransaction();
+        if (!(state instanceof OnChain closing) || !closing.transaction().equals(Optional.of(unsigned))) {
+            return Decision.of(link.with(link.chain().withOurCommitment(signed)), new Effect.PublishAgain(signed));
+        }
+        boolean waits = link.chain().spend().filter(seen -> seen.transaction().equals(unsigned)).isPresent();
+        return Decision.recorded(waits ? link.seeing(new VolatileChainState.Seen(signed, 0)) : link,
+                new Event.ClosingAgreed(signed), new Effect.PublishTx(signed));
     }
 
     /** The channel is on chain now. */
@@ -359,7 +370,7 @@ public final class UnilateralClose {
     private static Optional<FundingSpend> news(Live state, Bytes transaction, Context context) {
         return !state.isLost()
                 && FundingSpends.spendsOurs(state.funded().funding(), ChainTransaction.parse(transaction))
-                ? Optional.of(FundingSpends.kind(state, context.signer(), transaction)) : Optional.empty();
+                ? Optional.of(FundingSpends.kind(state, context.keys(), transaction)) : Optional.empty();
     }
 
     /** Somebody has spent the funding output. */
@@ -371,7 +382,7 @@ public final class UnilateralClose {
         if (state.funded().awaitsFunding() && !FundingSpends.hasOurSignature(state.funded().funding(), transaction)) {
             return Decision.recorded(link, new Event.FundingAbandoned("its funding output is not the one agreed on"));
         }
-        FundingSpend kind = FundingSpends.kind(state, context.signer(), spent.transaction());
+        FundingSpend kind = FundingSpends.kind(state, context.keys(), spent.transaction());
         DecisionDraft draft = new DecisionDraft(link.disconnected());
         draft.event(new Event.FundingSpent(transaction.txid(), spent.transaction(), spent.height(),
                 spent.blockHash(), kind));

@@ -1,112 +1,114 @@
 package lnhub.protocol.channel.commitment;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
-import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.ChannelPublicKeys;
+import lnhub.protocol.signer.SignerRequest;
+import lnhub.protocol.signer.SignerRequest.ValidateLocalCommitment;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentKeys;
+import lnhub.protocol.transactions.CommitmentTerms;
 import lnhub.protocol.transactions.HtlcTransaction;
-import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
-import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.SpliceTlvs;
 import lnhub.protocol.wire.StartBatch;
 
-/** Builds, signs and checks the commitments that {@link Commitments} describes (BOLT 3). */
+/** Builds and checks the commitments that {@link Commitments} describes, and words the signer's requests (BOLT 3). */
 public final class CommitmentTransactions {
     private CommitmentTransactions() {
     }
 
-    public static Commitment local(Commitments commitments, ChannelSigner signer, long number, View view) {
+    private static CommitmentTerms localTerms(Commitments commitments, long number, View view) {
         ChannelParams params = commitments.params();
-        CommitmentKeys keys = signer.localKeys(number, params.local().basepoints(), params.remote().basepoints());
-        return Commitment.build(commitments.localCommitment(), keys, number, commitments.spec(view));
+        return new CommitmentTerms(commitments.localCommitment(), params.local().basepoints(),
+                params.remote().basepoints(), number, commitments.spec(view));
+    }
+
+    private static CommitmentTerms remoteTerms(Commitments commitments, long number, View view) {
+        ChannelParams params = commitments.params();
+        return new CommitmentTerms(commitments.remoteCommitment(), params.remote().basepoints(),
+                params.local().basepoints(), number, commitments.spec(view));
+    }
+
+    public static Commitment local(Commitments commitments, ChannelPublicKeys keys, long number, View view) {
+        return localTerms(commitments, number, view).build(keys.commitmentPoint(number));
     }
 
     public static Commitment remote(Commitments commitments, PublicKey point, long number, View view) {
-        ChannelParams params = commitments.params();
-        CommitmentKeys keys = CommitmentKeys.derive(point, params.remote().basepoints(),
-                params.local().basepoints());
-        return Commitment.build(commitments.remoteCommitment(), keys, number, commitments.spec(view));
+        return remoteTerms(commitments, number, view).build(point);
     }
 
-    /** Our signatures of the peer's next commitment, or of the one that still waits for its revocation. */
-    public static CommitmentSigned sign(Commitments commitments, ChannelSigner signer, View view) {
-        return sign(commitments, signer, commitments.remote().nextPoint(), commitments.remote().number() + 1, view);
+    // --- the peer's commitments, which we sign ---
+
+    public static SignerRequest signCurrentRemote(Commitments commitments) {
+        return new SignerRequest.SignRemoteCommitment(
+                remoteTerms(commitments, commitments.remote().number(), View.REMOTE), commitments.remote().point());
     }
 
-    /** The same for each funding, behind start_batch where there are several (BOLT 2, "Batching channel messages"). */
-    public static List<ChannelMessage> signAll(Commitments commitments, ChannelSigner signer, View view) {
-        List<Funding> fundings = commitments.fundings();
-        if (fundings.size() == 1) {
-            return List.of(sign(commitments, signer, view));
-        }
-        List<ChannelMessage> batch = new ArrayList<>();
-        batch.add(new StartBatch(commitments.params().channelId(), fundings.size(), SpliceTlvs.OF_COMMITMENTS));
-        fundings.forEach(funding -> batch.add(sign(commitments.on(funding), signer, view)));
-        return batch;
+    /** Our commitment_signed of the peer's next commitment, or of the one that still waits for its revocation. */
+    public static Unsigned.ToPeer commitmentSigned(Commitments commitments, View view) {
+        return commitmentSigned(commitments, new SignerRequest.SignRemoteCommitment(
+                remoteTerms(commitments, commitments.remote().number() + 1, view), commitments.remote().nextPoint()));
     }
 
-    /** Our signatures of the peer's current commitment: the first on a splice's output. */
-    public static CommitmentSigned signCurrent(Commitments commitments, ChannelSigner signer) {
-        return sign(commitments, signer, commitments.remote().point(), commitments.remote().number(), View.REMOTE);
+    public static Unsigned.ToPeer commitmentSigned(Commitments commitments, SignerRequest request) {
+        return new Unsigned.ToPeer(new CommitmentSigned(commitments.params().channelId(), Unsigned.BLANK, List.of(),
+                SpliceTlvs.ofFundingTxid(commitments.funding().txid())), request);
     }
 
-    private static CommitmentSigned sign(Commitments commitments, ChannelSigner signer, PublicKey point, long number,
-            View view) {
-        ChannelParams params = commitments.params();
-        CommitmentKeys keys = signer.remoteKeys(point, params.local().basepoints(), params.remote().basepoints());
-        Commitment commitment = Commitment.build(commitments.remoteCommitment(), keys, number, commitments.spec(view));
-        ChannelSigner.CommitmentSignatures signed = signer.signRemoteCommitment(commitment);
-        return new CommitmentSigned(params.channelId(), signed.signature(), signed.htlcSignatures(),
-                SpliceTlvs.ofFundingTxid(commitments.funding().txid()));
+    /** One for each funding. */
+    public static List<Unsigned.ToPeer> batch(Commitments commitments, View view) {
+        return commitments.fundings().size() == 1 ? List.of(commitmentSigned(commitments, view))
+                : commitments.fundings().stream().map(each -> commitmentSigned(commitments.on(each), view)).toList();
     }
 
-    private static List<Bytes32> hashes(List<HtlcTransaction> htlcs) {
-        List<Bytes32> hashes = new ArrayList<>(htlcs.size());
-        for (HtlcTransaction htlc : htlcs) {
-            hashes.add(htlc.otherSighash());
-        }
-        return hashes;
+    /** What precedes a batch of several (BOLT 2, "Batching channel messages"). */
+    public static Optional<StartBatch> startBatch(Commitments commitments) {
+        int size = commitments.fundings().size();
+        return size == 1 ? Optional.empty()
+                : Optional.of(new StartBatch(commitments.params().channelId(), size, SpliceTlvs.OF_COMMITMENTS));
     }
 
-    /** What is wrong with the peer's signatures of our next commitment, if anything is. */
-    public static Optional<String> faultIn(Commitments next, ChannelSigner signer, CommitmentSigned message) {
-        return faultIn(next, signer, message, next.localNumber() + 1, View.LOCAL_NEXT);
+    // --- ours, which the peer signs ---
+
+    /** Our next commitment, with the peer's signatures, which nobody has checked yet. */
+    public static ValidateLocalCommitment nextLocal(Commitments next, CommitmentSigned message) {
+        return new ValidateLocalCommitment(localTerms(next, next.localNumber() + 1, View.LOCAL_NEXT),
+                message.signature(), message.htlcSignatures());
     }
 
-    /** The same of our current commitment: the first on a splice's output. */
-    public static Optional<String> faultInCurrent(Commitments current, ChannelSigner signer, CommitmentSigned message) {
-        return faultIn(current, signer, message, current.localNumber(), View.LOCAL);
+    /** Our current commitment, with the signatures that its funding has. */
+    public static ValidateLocalCommitment currentLocal(Commitments commitments) {
+        return new ValidateLocalCommitment(localTerms(commitments, commitments.localNumber(), View.LOCAL),
+                commitments.funding().signature(), commitments.funding().htlcSignatures());
     }
 
-    private static Optional<String> faultIn(Commitments next, ChannelSigner signer, CommitmentSigned message,
-            long number, View view) {
-        ChannelParams params = next.params();
-        CommitmentKeys keys = signer.localKeys(number, params.local().basepoints(), params.remote().basepoints());
-        Commitment commitment = Commitment.build(next.localCommitment(), keys, number, next.spec(view));
-        if (Secp256k1.firstInvalid(List.of(commitment.sighash()), List.of(message.signature()),
-                next.funding().remoteKey()) >= 0) {
+    /** The same, to be published. */
+    public static Unsigned.LocalCommitment toPublish(Commitments commitments, ChannelPublicKeys keys) {
+        return new Unsigned.LocalCommitment(currentLocal(commitments), keys.commitmentPoint(commitments.localNumber()));
+    }
+
+    /** What is wrong with the peer's signatures, if anything is. */
+    public static Optional<String> faultIn(ValidateLocalCommitment signed, ChannelPublicKeys ours) {
+        CommitmentTerms terms = signed.terms();
+        long number = terms.number();
+        CommitmentKeys keys = CommitmentKeys.derive(ours.commitmentPoint(number), terms.holder(), terms.other());
+        Commitment commitment = Commitment.build(terms.params(), keys, number, terms.spec());
+        if (Secp256k1.firstInvalid(List.of(commitment.sighash()), List.of(signed.signature()),
+                terms.params().otherFundingKey()) >= 0) {
             return Optional.of("invalid signature of commitment " + number);
         }
-        List<HtlcTransaction> htlcs = commitment.htlcTransactions();
-        if (htlcs.size() != message.htlcSignatures().size()) {
-            return Optional.of("expected " + htlcs.size() + " HTLC signatures, got " + message.htlcSignatures().size());
+        List<Bytes32> htlcs = commitment.htlcTransactions().stream().map(HtlcTransaction::otherSighash).toList();
+        if (htlcs.size() != signed.htlcSignatures().size()) {
+            return Optional.of("expected " + htlcs.size() + " HTLC signatures, got " + signed.htlcSignatures().size());
         }
         int invalid = htlcs.isEmpty() ? -1
-                : Secp256k1.firstInvalid(hashes(htlcs), message.htlcSignatures(), keys.otherHtlcKey());
+                : Secp256k1.firstInvalid(htlcs, signed.htlcSignatures(), keys.otherHtlcKey());
         return invalid < 0 ? Optional.empty()
                 : Optional.of("invalid signature of HTLC output " + invalid + " of commitment " + number);
-    }
-
-    /** Our current commitment with both signatures: what a force close publishes. */
-    public static Bytes signedLocal(Commitments commitments, ChannelSigner signer) {
-        Commitment commitment = local(commitments, signer, commitments.localNumber(), View.LOCAL);
-        Signature ours = signer.signLocalCommitment(commitment);
-        return commitment.signedTransaction(ours, commitments.funding().signature());
     }
 }

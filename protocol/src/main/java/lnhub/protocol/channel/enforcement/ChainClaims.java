@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.RevokedQueue;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
@@ -27,6 +26,7 @@ import lnhub.protocol.claims.PenaltyClaims;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentHtlc;
 import lnhub.protocol.transactions.HtlcTransaction;
@@ -70,8 +70,8 @@ public final class ChainClaims {
     }
 
     /** Empty while nothing has spent the funding output. */
-    public static Optional<ChainClaims> of(OnChain state, ChannelSigner signer) {
-        return state.facts().spend().map(spend -> new ChainClaims(state, spend).find(signer));
+    public static Optional<ChainClaims> of(OnChain state, ChannelPublicKeys keys) {
+        return state.facts().spend().map(spend -> new ChainClaims(state, spend).find(keys));
     }
 
     /**
@@ -80,17 +80,17 @@ public final class ChainClaims {
      *
      * @param told one of them, whatever else is known
      */
-    static List<OutPoint> takenBy(ChainTransaction transaction, OutPoint told, OnChain state, ChannelSigner signer) {
-        Set<OutPoint> watched = of(state, signer).map(ChainClaims::watched).orElse(Set.of());
+    static List<OutPoint> takenBy(ChainTransaction transaction, OutPoint told, OnChain state, ChannelPublicKeys keys) {
+        Set<OutPoint> watched = of(state, keys).map(ChainClaims::watched).orElse(Set.of());
         return Stream.concat(Stream.of(told), transaction.inputs().stream().map(ChainTransaction.Input::outPoint)
                 .filter(output -> !output.equals(told) && watched.contains(output))).toList();
     }
 
-    private ChainClaims find(ChannelSigner signer) {
+    private ChainClaims find(ChannelPublicKeys keys) {
         switch (spend.kind()) {
             case FundingSpend.MutualClose close -> { }
-            case FundingSpend.Ours ours when ours.age() == FundingSpend.Age.CURRENT -> ours(ours.number(), signer);
-            case FundingSpend.Ours ours -> forgotten(ours, signer);
+            case FundingSpend.Ours ours when ours.age() == FundingSpend.Age.CURRENT -> ours(ours.number(), keys);
+            case FundingSpend.Ours ours -> forgotten(ours, keys);
             case FundingSpend.Peers peers -> peers(peers.number());
             case FundingSpend.Revoked revoked -> revoked(revoked);
             case FundingSpend.PeersFuture future -> toRemote();
@@ -100,10 +100,10 @@ public final class ChainClaims {
         return this;
     }
 
-    private void ours(long number, ChannelSigner signer) {
+    private void ours(long number, ChannelPublicKeys keys) {
         Commitments commitments = state.funded().commitments();
-        Commitment commitment = CommitmentTransactions.local(commitments, signer, number, View.LOCAL);
-        OurCommitmentClaims ours = new OurCommitmentClaims(channel, signer.commitmentPoint(number));
+        Commitment commitment = CommitmentTransactions.local(commitments, keys, number, View.LOCAL);
+        OurCommitmentClaims ours = new OurCommitmentClaims(channel, keys.commitmentPoint(number));
         claims.addAll(ours.of(commitment, commitments.funding().htlcSignatures(), spend.height(),
                 htlc -> preimage(htlc, htlc.offeredByHolder())));
         htlcOutputs(commitment, true);
@@ -114,8 +114,8 @@ public final class ChainClaims {
      * Its HTLCs are not known. But what has taken one for us pays to the same script as our balance. It may as well be
      * the peer's, if he has named our keys as his own: then to_remote is our balance.
      */
-    private void forgotten(FundingSpend.Ours commitment, ChannelSigner signer) {
-        OurCommitmentClaims ours = new OurCommitmentClaims(channel, signer.commitmentPoint(commitment.number()));
+    private void forgotten(FundingSpend.Ours commitment, ChannelPublicKeys keys) {
+        OurCommitmentClaims ours = new OurCommitmentClaims(channel, keys.commitmentPoint(commitment.number()));
         claims.addAll(ours.toLocal(transaction, spend.height(), commitment.age() == FundingSpend.Age.OUTDATED));
         forgottenHtlcs.addAll(ours.htlcOutputs(transaction));
         secondStages(ours);

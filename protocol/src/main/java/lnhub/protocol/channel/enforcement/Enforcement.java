@@ -15,18 +15,25 @@ import lnhub.protocol.channel.DecisionDraft;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.ForwardRecord;
+import lnhub.protocol.channel.FundingChain;
+import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OfferedOutcomes;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.Publication;
 import lnhub.protocol.channel.Receipts;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.Claim;
+import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
@@ -52,6 +59,23 @@ public final class Enforcement {
         this.context = context;
     }
 
+    /** What a force close publishes. */
+    public static Unsigned.LocalCommitment ourCommitment(Live state, Context context) {
+        return CommitmentTransactions.toPublish(new FundingChain(state.funded()).onEnforceable().commitments(),
+                context.keys());
+    }
+
+    /** The signer has signed a sweep. */
+    public static Decision signed(OnChain state, Unsigned.Sweep sweep, Bytes signed, Link link, Context context) {
+        ClaimTransaction built = sweep.transaction();
+        List<OutPoint> outputs = built.claims().stream().map(Claim::outPoint).toList();
+        List<Bytes32> replaces = state.claims().stream().filter(claim -> claim.spendsAny(outputs))
+                .map(PublishedClaim::txid).toList();
+        return Decision.recorded(link, new Event.ClaimPublished(new PublishedClaim(built.txid(), signed, outputs,
+                sweep.utxos(), built.feeSat(), sweep.feeratePerKw(), context.blockHeight()), replaces),
+                new Effect.PublishClaim(new Publication(signed, sweep.parent(), !sweep.utxos().isEmpty())));
+    }
+
     private void record(Event event) {
         draft.event(event);
         state = (OnChain) state.apply(event);
@@ -69,7 +93,7 @@ public final class Enforcement {
         if (known != null && known.txid().equals(transaction.txid()) && known.blockHash().equals(spent.blockHash())) {
             return draft.decision();
         }
-        ChainClaims.takenBy(transaction, spent.output(), state, context.signer())
+        ChainClaims.takenBy(transaction, spent.output(), state, context.keys())
                 .forEach(output -> record(new Event.OutputTaken(output, taken(output, spent, transaction))));
         return seen(transaction).advance();
     }
@@ -169,11 +193,11 @@ public final class Enforcement {
         record(new Event.BlocksUndone(fromHeight));
         boolean mayPublish = !state.lost() && (former.isPresent() || !state.funded().untrustedImport());
         if (state.facts().spend().isEmpty() && state.transaction().isEmpty() && mayPublish) {
-            Bytes again = former.orElseGet(() ->
-                    CommitmentTransactions.signedLocal(state.funded().commitments(), context.signer()));
+            Bytes again = former.orElseGet(() -> ourCommitment(state, context).build().unsignedTransaction());
             Event closing = new Event.ForceCloseStarted(former.isPresent() ? OnChain.REPEATED
                     : "a reorganisation removed the transaction that had closed it", again);
-            draft.bind(closing, new Effect.PublishTx(again));
+            draft.bind(closing, former.isPresent() ? new Effect.PublishTx(again)
+                    : new Effect.SignBinding(ourCommitment(state, context)));
             state = (OnChain) state.apply(closing);
         }
         return advance();
@@ -191,7 +215,7 @@ public final class Enforcement {
         all.addAll(ChainClaims.liveHtlcs(state.funded().commitments()));
         all.removeIf(htlc -> !htlc.isIn(found.commitmentNumber()));
         record(new Event.RevokedHtlcsFound(all.stream().distinct().toList()));
-        int unexplained = ChainClaims.of(state, context.signer()).orElseThrow().unexplained().size();
+        int unexplained = ChainClaims.of(state, context.keys()).orElseThrow().unexplained().size();
         if (unexplained > 0) {
             draft.effect(new Effect.Alert(unexplained + " outputs of the revoked commitment "
                     + found.commitmentNumber() + " are of HTLCs that we do not remember: they stay watched, and are"
@@ -201,7 +225,7 @@ public final class Enforcement {
     }
 
     public Decision ordered(List<SweepOrder> orders) {
-        SweepRequests sweeps = sweeps(ChainClaims.of(state, context.signer()));
+        SweepRequests sweeps = sweeps(ChainClaims.of(state, context.keys()));
         orders.forEach(order -> sweeps.execute(order, draft));
         return draft.decision();
     }
@@ -220,7 +244,7 @@ public final class Enforcement {
 
     /** Everything that can be done now: it is decided anew each time, from what is durable alone. */
     public Decision advance() {
-        Optional<ChainClaims> claims = ChainClaims.of(state, context.signer());
+        Optional<ChainClaims> claims = ChainClaims.of(state, context.keys());
         if (claims.isEmpty()) {
             awaitSpend();
             return draft.decision();
@@ -266,7 +290,8 @@ public final class Enforcement {
     private void awaitSpend() {
         draft.effect(Live.watch(state.funded()));
         state.funded().missingTx(draft.link()).ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
-        state.transaction().ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
+        state.transaction().ifPresent(tx -> draft.effect(state.awaitsOurSignature()
+                ? new Effect.Sign(ourCommitment(state, context)) : new Effect.PublishAgain(tx)));
         sweeps(Optional.empty()).request(draft);
     }
 

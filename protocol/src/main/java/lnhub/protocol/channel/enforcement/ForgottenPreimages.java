@@ -20,7 +20,7 @@ public final class ForgottenPreimages {
 
     /** Also where a failure was recorded since: on chain the peer never hears of that. */
     public static void recall(ChainTransaction seen, OnChain state, DecisionDraft draft, Context context) {
-        ChainClaims.of(state, context.signer()).ifPresent(claims -> seen.inputs().forEach(input ->
+        ChainClaims.of(state, context.keys()).ifPresent(claims -> seen.inputs().forEach(input ->
                 Optional.ofNullable(claims.htlcs().get(input.outPoint())).filter(output -> !output.offeredByUs())
                         .flatMap(output -> state.funded().commitments().received().get(output.htlc().id()))
                         .filter(htlc -> htlc.isCommitted() && htlc.preimage().isEmpty())

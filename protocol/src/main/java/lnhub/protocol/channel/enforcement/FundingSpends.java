@@ -10,7 +10,6 @@ import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.NegotiatingClose;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
@@ -22,6 +21,7 @@ import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.FundingWitness;
 import lnhub.protocol.claims.KnownCommitments;
 import lnhub.protocol.claims.Recognition;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentNumber;
@@ -46,9 +46,9 @@ public final class FundingSpends {
     }
 
     /** What a transaction is that spends the funding output. */
-    public static FundingSpend kind(Live state, ChannelSigner signer, Bytes transaction) {
+    public static FundingSpend kind(Live state, ChannelPublicKeys keys, Bytes transaction) {
         KnownCommitments known =
-                state.isWithoutCommitments() ? KnownCommitments.NONE : known(state.funded(), signer);
+                state.isWithoutCommitments() ? KnownCommitments.NONE : known(state.funded(), keys);
         ChainTransaction spend = ChainTransaction.parse(transaction);
         FundedChannel channel = ChainClaims.channel(state.funded().commitments());
         boolean isCommitment = spend.inputs().size() == 1 && CommitmentNumber.read(spend.inputs().getFirst().sequence(),
@@ -57,10 +57,10 @@ public final class FundingSpends {
         if (!isCommitment && mayBeSplice(state.funded(), spend)) {
             return FundingSpend.Unknown.SPLICE;
         }
-        FundingSpend kind = Recognition.of(channel, known, signer::commitmentPoint, spend);
+        FundingSpend kind = Recognition.of(channel, known, keys::commitmentPoint, spend);
         // A splice changes the balances of a commitment, but not its number.
         if (kind instanceof FundingSpend.Unknown && isCommitment && state.isLostAndSpliced()) {
-            return Recognition.of(channel, KnownCommitments.NONE, signer::commitmentPoint, spend);
+            return Recognition.of(channel, KnownCommitments.NONE, keys::commitmentPoint, spend);
         }
         return kind instanceof FundingSpend.Unknown && ClosingTransaction.isSimpleClose(transaction)
                 && paysPeerOnlyItsBalance(state.funded(), spend) ? new FundingSpend.MutualClose() : kind;
@@ -87,7 +87,7 @@ public final class FundingSpends {
                 && others.getFirst().amountSat() <= funded.finalMsat(false) / 1000;
     }
 
-    private static KnownCommitments known(Funded funded, ChannelSigner signer) {
+    private static KnownCommitments known(Funded funded, ChannelPublicKeys keys) {
         Commitments commitments = funded.commitments();
         Commitments.Remote remote = commitments.remote();
         Set<Bytes> scripts = new HashSet<>();
@@ -97,7 +97,7 @@ public final class FundingSpends {
                 ? Optional.of(txid(() -> CommitmentTransactions.remote(commitments, remote.nextPoint(),
                         remote.number() + 1, View.REMOTE_SIGNED))) : Optional.empty();
         // On a splice that we have forgotten we lack the peer's signatures, and so cannot claim the HTLCs of ours.
-        Bytes32 ours = ifPayable(() -> CommitmentTransactions.local(commitments, signer, commitments.localNumber(),
+        Bytes32 ours = ifPayable(() -> CommitmentTransactions.local(commitments, keys, commitments.localNumber(),
                 View.LOCAL)).filter(local -> local.htlcTransactions().isEmpty()
                         || !funded.funding().htlcSignatures().isEmpty()).map(Commitment::txid).orElse(Bytes32.ZEROES);
         return new KnownCommitments(commitments.localNumber(), ours,
@@ -125,7 +125,7 @@ public final class FundingSpends {
                 || !spendsOurs(funded.funding(), spend)) {
             return false;
         }
-        FundingSpend kind = kind(new NegotiatingClose(funded), context.signer(), seen.transaction());
+        FundingSpend kind = kind(new NegotiatingClose(funded), context.keys(), seen.transaction());
         return kind instanceof FundingSpend.MutualClose
                 || kind instanceof FundingSpend.Unknown && ClosingTransaction.isMutualClose(seen.transaction());
     }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.Claim;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.transactions.OutPoint;
 
 /**
@@ -35,8 +35,8 @@ public record OnChainBalances(long limboSat, long recoveredSat, int maturityHeig
     }
 
     /** Empty while nothing has spent the funding output. */
-    public static Optional<OnChainBalances> of(OnChain state, ChannelSigner signer) {
-        return ChainClaims.of(state, signer).map(claims -> of(state, claims));
+    public static Optional<OnChainBalances> of(OnChain state, ChannelPublicKeys keys) {
+        return ChainClaims.of(state, keys).map(claims -> of(state, claims));
     }
 
     static OnChainBalances of(OnChain state, ChainClaims claims) {

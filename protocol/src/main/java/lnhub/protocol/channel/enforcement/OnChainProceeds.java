@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import lnhub.protocol.channel.ForwardRecord;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.Claim;
+import lnhub.protocol.signer.ChannelPublicKeys;
 
 /**
  * What we have taken of a channel's outputs so far.
@@ -19,8 +19,8 @@ import lnhub.protocol.claims.Claim;
  */
 public record OnChainProceeds(Map<Claim, ChainFacts.Taken> claims, long limboSat, Set<Long> earned) {
     /** Empty while nothing has spent the funding output. */
-    public static Optional<OnChainProceeds> of(OnChain state, ChannelSigner signer) {
-        return ChainClaims.of(state, signer).map(all -> {
+    public static Optional<OnChainProceeds> of(OnChain state, ChannelPublicKeys keys) {
+        return ChainClaims.of(state, keys).map(all -> {
             Map<Claim, ChainFacts.Taken> ours = new LinkedHashMap<>();
             for (Claim claim : all.all()) {
                 ChainFacts.Taken taken = state.facts().taken().get(claim.outPoint());

@@ -40,7 +40,7 @@ public final class PendingClaims {
     /** Before a block has a commitment that is the funding output: our balance and HTLCs hang on it. */
     public static List<PendingClaim> of(OnChain state, MempoolSpends mempool, ClaimContext context) {
         PendingClaims pending = new PendingClaims(state, mempool, context);
-        return ChainClaims.of(state, context.signer()).map(pending::outputs)
+        return ChainClaims.of(state, context.keys()).map(pending::outputs)
                 .orElseGet(() -> pending.funding().stream().toList());
     }
 

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 
@@ -31,8 +31,8 @@ public record Resolution(Type type, Outcome outcome, OutPoint outPoint, long amo
      * As if the channel ended now. Penalties have none, as in lnd; nor have anchors, which are not watched once their
      * commitment is confirmed.
      */
-    public static List<Resolution> of(OnChain state, ChannelSigner signer) {
-        return ChainClaims.of(state, signer).map(claims -> Stream.concat(
+    public static List<Resolution> of(OnChain state, ChannelPublicKeys keys) {
+        return ChainClaims.of(state, keys).map(claims -> Stream.concat(
                 claims.htlcs().values().stream().map(htlc -> ofHtlc(htlc, state)),
                 claims.all().stream().flatMap(claim -> ofDelayed(claim, state, claims).stream())).toList())
                 .orElse(List.of());

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import lnhub.protocol.channel.ClaimContext;
 import lnhub.protocol.channel.DecisionDraft;
 import lnhub.protocol.channel.Effect;
-import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.Publication;
 import lnhub.protocol.channel.VolatileChainState;
@@ -24,6 +23,7 @@ import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.PublishedClaim;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.sweep.Estimates;
 import lnhub.protocol.sweep.SweepOrder;
@@ -32,7 +32,6 @@ import lnhub.protocol.sweep.SweepRequest;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
-import lnhub.protocol.units.Bytes32;
 
 /** What a channel on chain asks of the sweeper, and how it carries out the orders. */
 final class SweepRequests {
@@ -72,7 +71,7 @@ final class SweepRequests {
                 .forEach(waiting -> add(waiting, waiting.request(state, chain, context)));
         this.splice = UnconfirmedSplice.of(state, chain, context);
         int group = SweepRequest.SPLICE_ANCHOR;
-        for (WaitingCommitment waiting : splice.map(pending -> pending.waiting(context)).orElse(List.of())) {
+        for (WaitingCommitment waiting : splice.map(pending -> pending.waiting(chain, context)).orElse(List.of())) {
             add(waiting, waiting.request(group++, state, chain, context));
         }
     }
@@ -126,7 +125,7 @@ final class SweepRequests {
 
     /** The wallet's list goes out even when it is empty, to replace the one before. */
     void request(DecisionDraft draft) {
-        splice.ifPresent(pending -> draft.effect(new Effect.PublishAgain(pending.ourCommitment(context))));
+        splice.ifPresent(pending -> draft.effect(pending.publishOurCommitment(chain, context)));
         presigned.stream().filter(claim -> claim.isMature(context.blockHeight() + 1L)).forEach(claim -> publish(
                 (ClaimTransaction) ClaimTransaction.build(ClaimRequest.of(List.of(claim), script(), 0, Long.MAX_VALUE)),
                 List.of(), Optional.empty(), state.funded().commitments().feeratePerKw(), Long.MAX_VALUE, draft));
@@ -184,16 +183,7 @@ final class SweepRequests {
         Optional<PublishedClaim> same = state.claims().stream().filter(claim -> claim.outputs().equals(outputs)
                 && claim.coins().equals(utxos) && claim.feeSat() >= built.feeSat() && claim.feeSat() <= budgetSat)
                 .findFirst();
-        if (same.isPresent()) {
-            draft.effect(new Effect.PublishClaimAgain(
-                    new Publication(same.get().transaction(), parent, !utxos.isEmpty())));
-            return;
-        }
-        Bytes transaction = built.signed(context.signer());
-        List<Bytes32> replaces = state.claims().stream().filter(claim -> claim.spendsAny(outputs))
-                .map(PublishedClaim::txid).toList();
-        draft.bind(new Event.ClaimPublished(new PublishedClaim(built.txid(), transaction, outputs, utxos,
-                built.feeSat(), feeratePerKw, context.blockHeight()), replaces),
-                new Effect.PublishClaim(new Publication(transaction, parent, !utxos.isEmpty())));
+        draft.effect(same.isEmpty() ? new Effect.Sign(new Unsigned.Sweep(built, utxos, feeratePerKw, parent))
+                : new Effect.PublishClaimAgain(new Publication(same.get().transaction(), parent, !utxos.isEmpty())));
     }
 }

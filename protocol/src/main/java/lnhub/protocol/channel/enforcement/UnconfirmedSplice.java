@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import lnhub.protocol.channel.ClaimContext;
+import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.VolatileChainState;
 import lnhub.protocol.channel.candidates.PendingSplice;
@@ -14,6 +15,7 @@ import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.claims.AnchorClaim;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.Truc;
 import lnhub.protocol.units.Bytes;
@@ -63,19 +65,25 @@ record UnconfirmedSplice(Commitments commitments, int weight, long feeSat) {
                         (int) Math.min(weight, ChainTransaction.MAX_SIZE), feeSat));
     }
 
-    Bytes ourCommitment(ClaimContext context) {
-        return CommitmentTransactions.signedLocal(commitments, context.signer());
+    Effect.Unbinding publishOurCommitment(VolatileChainState chain, ClaimContext context) {
+        Unsigned.LocalCommitment ours = CommitmentTransactions.toPublish(commitments, context.keys());
+        return signed(ours.build(), chain).<Effect.Unbinding>map(Effect.PublishAgain::new)
+                .orElse(new Effect.Sign(ours));
+    }
+
+    private static Optional<Bytes> signed(Commitment ours, VolatileChainState chain) {
+        return chain.ourCommitment().filter(signed -> ChainTransaction.parse(signed).txid().equals(ours.txid()));
     }
 
     /**
      * Ours, and those that the peer may have published on the candidate: ours could not outbid their descendants
      * either. The mempool refuses the children of those that it lacks.
      */
-    List<WaitingCommitment> waiting(ClaimContext context) {
+    List<WaitingCommitment> waiting(VolatileChainState chain, ClaimContext context) {
         Commitments.Remote remote = commitments.remote();
         List<WaitingCommitment> all = new ArrayList<>();
-        waiting(CommitmentTransactions.local(commitments, context.signer(), commitments.localNumber(), View.LOCAL),
-                ourCommitment(context)).ifPresent(all::add);
+        Commitment ours = CommitmentTransactions.toPublish(commitments, context.keys()).build();
+        waiting(ours, signed(ours, chain).orElseGet(ours::unsignedTransaction)).ifPresent(all::add);
         waiting(CommitmentTransactions.remote(commitments, remote.point(), remote.number(), View.REMOTE), Bytes.EMPTY)
                 .ifPresent(all::add);
         if (remote.awaitingRevocation()) {

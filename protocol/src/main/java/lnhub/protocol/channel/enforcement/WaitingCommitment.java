@@ -73,7 +73,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
     }
 
     private static Optional<WaitingCommitment> ours(Commitments commitments, Bytes transaction, ClaimContext context) {
-        return ifItIs(() -> CommitmentTransactions.local(commitments, context.signer(), commitments.localNumber(),
+        return ifItIs(() -> CommitmentTransactions.local(commitments, context.keys(), commitments.localNumber(),
                 View.LOCAL), transaction, commitments, true);
     }
 
@@ -106,7 +106,7 @@ record WaitingCommitment(Claim anchor, Bytes transaction, int weight, long feeSa
 
     /** One in which we had nothing lacks our anchor: the penalty for the peer's balance does as well. */
     private static Optional<WaitingCommitment> revoked(OnChain state, Bytes transaction, ClaimContext context) {
-        if (!(FundingSpends.kind(state, context.signer(), transaction) instanceof FundingSpend.Revoked kind)) {
+        if (!(FundingSpends.kind(state, context.keys(), transaction) instanceof FundingSpend.Revoked kind)) {
             return Optional.empty();
         }
         ChannelParams params = state.funded().params();

@@ -37,7 +37,7 @@ final class Deliveries {
                 .toList();
         Optional<Map<Long, OutPoint>> outputs = !open.isEmpty() && state instanceof OnChain ended
                 && !isPenaltyInDoubt(ended, draft.link(), context)
-                ? ChainClaims.of(ended, context.signer()).map(ChainClaims::receivedOutputs) : Optional.empty();
+                ? ChainClaims.of(ended, context.keys()).map(ChainClaims::receivedOutputs) : Optional.empty();
         for (Htlc.Received htlc : open) {
             Optional<OutPoint> output = outputs.map(all -> all.get(htlc.id()))
                     .filter(there -> !isTakenByPeer(state, there));

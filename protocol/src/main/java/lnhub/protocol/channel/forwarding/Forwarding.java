@@ -61,7 +61,7 @@ public final class Forwarding {
     public static Decision offer(Live state, Link link, Offer offer, Context context) {
         Origin origin = offer.origin();
         DecisionDraft draft = new DecisionDraft(origin instanceof Origin.Forwarded forwarded
-                ? link.raisingFloor(forwarded.incoming(), offer.floor()) : link);
+                ? link.with(link.acks().raisingFloor(forwarded.incoming(), offer.floor())) : link);
         if (isProposed(link, origin)) {
             return draft.decision();
         }
@@ -131,7 +131,7 @@ public final class Forwarding {
         Funded funded = state.funded();
         boolean owed = funded.debts().upstream().containsKey(origin) || funded.commitments().offered().htlcs().stream()
                 .anyMatch(htlc -> htlc.removal().isEmpty() && htlc.origin().equals(origin));
-        return Decision.none(owed ? link.paying(origin) : link);
+        return Decision.none(owed ? link.with(link.acks().paying(origin)) : link);
     }
 
     /**
@@ -227,7 +227,7 @@ public final class Forwarding {
     /** The outgoing channel carries the HTLC: it need not be offered again. */
     public static Decision taken(Live state, Link link, Command.OfferTaken taken) {
         boolean current = assignedTo(state.funded(), taken.htlcId(), taken.outgoing()).isPresent();
-        return Decision.none(current ? link.taking(taken.htlcId()) : link);
+        return Decision.none(current ? link.with(link.acks().taking(taken.htlcId())) : link);
     }
 
     /** The outgoing channel will never carry the HTLC: try another one, or fail it back. */
@@ -272,7 +272,7 @@ public final class Forwarding {
         } else if (found.isPresent() && found.get().isCommitted() && found.get().assignment().isPresent()
                 && !draft.link().isRemoving(settle.htlcId()) && !isAnothersFailure(state.funded(), settle)) {
             ReturnPath back = ReturnPath.of(found.get(), found.get().assignment().get(), context);
-            draft.link(draft.link().taking(settle.htlcId()));
+            draft.link(draft.link().with(draft.link().acks().taking(settle.htlcId())));
             Settlement outcome = LongOutcomes.fitted(settle.settlement(), state, draft.link(), context);
             remove(state, settle.htlcId(), back.answer(outcome), back.delays(outcome), draft);
             requestSign(state.funded().commitments(), draft);

@@ -124,7 +124,7 @@ public final class Holding {
     public static void askOnChain(OnChain state, DecisionDraft draft, Context context) {
         List<Htlc.Received> due = context.relay().isHolding() ? due(state, draft.link(), context) : List.of();
         if (!due.isEmpty()) {
-            Optional<Set<Long>> there = ChainClaims.of(state, context.signer()).map(claims ->
+            Optional<Set<Long>> there = ChainClaims.of(state, context.keys()).map(claims ->
                     claims.htlcs().values().stream()
                             .filter(output -> !output.offeredByUs() && !state.facts().isTaken(output.outPoint()))
                             .map(output -> output.htlc().id()).collect(Collectors.toSet()));

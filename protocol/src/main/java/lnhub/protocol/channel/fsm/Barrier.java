@@ -52,7 +52,7 @@ public final class Barrier {
 
     private static boolean needsConfirmedState(ChannelState state, Effect effect) {
         return switch (effect) {
-            case Effect.PublishAgain _ -> true;
+            case Effect.PublishAgain _, Effect.Sign _ -> true;
             case Effect.PublishClaimAgain again -> again.publication().parent().isPresent();
             // A preimage is valid whatever becomes of its record.
             case Effect.SettleUpstream settle -> state instanceof Live && !settle.settlement().isFulfilled();

@@ -19,23 +19,27 @@ import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.NegotiatingClose;
 import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.Receipts;
 import lnhub.protocol.channel.Unfunded;
+import lnhub.protocol.channel.closing.SimpleClose;
 import lnhub.protocol.channel.closing.UnilateralClose;
 import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.channel.enforcement.Enforcement;
 import lnhub.protocol.channel.forwarding.Disconnection;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.channel.opening.Establishment;
 import lnhub.protocol.channel.opening.FundingSignature;
 import lnhub.protocol.channel.splicing.SpliceWatch;
 import lnhub.protocol.channel.splicing.Splicing;
+import lnhub.protocol.signer.Unsigned;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ClosingComplete;
 import lnhub.protocol.wire.ClosingSig;
 import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.ErrorMessage;
-import lnhub.protocol.wire.RevokeAndAck;
 import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.SpliceLocked;
 import lnhub.protocol.wire.TxSignatures;
@@ -68,30 +72,16 @@ public final class Channel {
                 : splice.get().decide(command, link, seen -> StateHandler.of(seen).decide(command, link, context));
     }
 
-    /**
-     * Our signature, where it is due as soon as we have revoked: recorded together they take one write, not two. A
-     * crash leaves what two writes would whose messages were lost (BOLT 2, "Message Retransmission").
-     *
-     * @param decided of {@code command} in {@code state}
-     * @return what follows on that decision, if anything
-     */
-    public static Optional<Decision.Recorded> signatureBehind(ChannelState state, Command command,
-            Decision.Recorded decided, Context context) {
-        boolean isDue = command instanceof Command.FromPeer(CommitmentSigned _)
-                && decided.effects().contains(new Effect.RequestSign(0, 0));
-        return isDue && decide(decided.appliedTo(state), new Command.Sign(), decided.link(), context)
-                instanceof Decision.Recorded signed && signed.events().getFirst() instanceof Event.CommitmentSent
-                ? Optional.of(signed) : Optional.empty();
-    }
-
-    /**
-     * Whether this is a revocation from which nothing follows but the peer's commitment_signed: the two can share a
-     * write. A crash in between loses it as a broken connection would, and the peer sends it again (BOLT 2, "Message
-     * Retransmission").
-     */
-    public static boolean mayWaitForSignature(ChannelState state, Command command, Decision.Recorded decided) {
-        return command instanceof Command.FromPeer(RevokeAndAck _) && decided.effects().isEmpty()
-                && decided.appliedTo(state) instanceof Normal after && after.funded().commitments().awaitsSignature();
+    /** The signer's answer has completed a transaction that the last decision asked for. Nothing came in between. */
+    public static Decision signed(ChannelState state, Unsigned.Transaction asked, Bytes signed, Link link,
+            Context context) {
+        return switch (asked) {
+            case Unsigned.LocalCommitment ours -> UnilateralClose.signed(state, ours, signed, link);
+            case Unsigned.AbandonedCommitment ours -> new ClosedHandler((Closed) state).restore(ours, signed, link);
+            case Unsigned.MutualClose _ -> new SimpleClose((Live) state).signed(signed, link);
+            case Unsigned.Splice _ -> new Splicing((Normal) state, context).signed(signed, link);
+            case Unsigned.Sweep sweep -> Enforcement.signed((OnChain) state, sweep, signed, link, context);
+        };
     }
 
     private static Decision answer(ChannelState state, Command command, Link before, Context context,
@@ -168,7 +158,8 @@ public final class Channel {
         if (revoked) {
             events.add(new Event.RevokedStored(acks.revokedStored()));
         }
-        return new Decision.Recorded(decision.link().acksRecorded(paid), events, List.copyOf(decision.effects()));
+        return new Decision.Recorded(decision.link().with(acks.recorded(paid)), events,
+                List.copyOf(decision.effects()));
     }
 
     /**

@@ -62,7 +62,7 @@ record CloseRequest(ChannelParams params, String reason, Context context) {
     }
 
     private Effect.Send zeros() {
-        return new Effect.Send(Reestablish.allForgotten(params, context.signer()));
+        return new Effect.Send(Reestablish.allForgotten(params, context.keys()));
     }
 
     private Effect.Send request() {

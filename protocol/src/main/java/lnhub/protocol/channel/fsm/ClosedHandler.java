@@ -16,6 +16,8 @@ import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.opening.Establishment;
+import lnhub.protocol.signer.Unsigned;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 
@@ -43,12 +45,19 @@ record ClosedHandler(Closed state) implements StateHandler {
         };
     }
 
-    /** The log may not have it from then: its process may have died first. No later commitment revokes this one. */
+    /** The peer may have forgotten the channel, so ours is published. No later commitment has revoked it. */
     private Decision restore(Command.Restore backup, Link link, Context context) {
-        Decision restored = Establishment.restore(backup, link);
-        return state.signed().map(first -> restored.and(Decision.of(restored.link(), new Effect.Alert(
-                "it is restored. To close it without its peer, publish "
-                        + CommitmentTransactions.signedLocal(first, context.signer()).toHex())))).orElse(restored);
+        return state.signed().map(first -> Decision.of(link, new Effect.Sign(new Unsigned.AbandonedCommitment(
+                CommitmentTransactions.toPublish(first, context.keys()), backup.place(), backup.openedAtHeight()))))
+                .orElseGet(() -> Establishment.restore(backup, link));
+    }
+
+    /** In one record, since a restored channel no longer has the peer's signature. */
+    Decision restore(Unsigned.AbandonedCommitment ours, Bytes signed, Link link) {
+        Decision restored = Establishment.restore(
+                new Command.Restore(state.params(), state.funding(), ours.place(), ours.openedAtHeight()), link);
+        return restored.and(
+                Decision.recorded(restored.link(), new Event.ClosingAgreed(signed), new Effect.PublishTx(signed)));
     }
 
     private Decision refused(Link link) {

@@ -41,7 +41,7 @@ record ClosingHandler(Closing state) implements LiveHandler {
                 yield draft.decision().and(simple().tick(draft.link(), context));
             }
             case Command.FromPeer(ChannelReestablish theirs)
-                    when state.lossProvedBy(theirs, context.signer()).isPresent() ->
+                    when state.lossProvedBy(theirs, context.keys()).isPresent() ->
                     Reestablish.lateProof(state, link, theirs);
             // The peer may have agreed to more as well: a child of ours would pay to push that one out.
             case Command.OutputSpentUnconfirmed seen when FundingSpends.isAgreedClose(funded(), seen, context)

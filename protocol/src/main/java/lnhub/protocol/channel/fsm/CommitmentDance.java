@@ -2,11 +2,9 @@ package lnhub.protocol.channel.fsm;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.DecisionDraft;
@@ -36,12 +34,12 @@ import lnhub.protocol.channel.quiescence.Quiescing;
 import lnhub.protocol.channel.splicing.CommitmentBatches;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.Secp256k1;
+import lnhub.protocol.signer.SignerRequest;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.RevokeAndAck;
-import lnhub.protocol.wire.TlvStream;
 
 /**
  * The commitment dance (BOLT 2, "Committing Updates So Far", "Completing the Transition to the Updated State").
@@ -68,8 +66,6 @@ final class CommitmentDance {
         if (Limits.hasNoOutput(commitments, View.REMOTE_NEXT, link.proposed())) {
             return UnilateralClose.fail(state, link, context, Limits.NO_OUTPUT);
         }
-        List<ChannelMessage> batch = CommitmentTransactions.signAll(commitments.proposing(link.proposed(), List.of()),
-                context.signer(), View.REMOTE_NEXT);
         Event.CommitmentSent event = new Event.CommitmentSent(link.proposed(), floors(link));
         DecisionDraft draft = new DecisionDraft(link.signed());
         for (Update update : link.proposed()) {
@@ -81,8 +77,10 @@ final class CommitmentDance {
             }
         }
         ShuttingDown.sayIfDue((Normal) state.apply(event), draft);
-        List<Effect.Binding> signatures = new ArrayList<>(batch.size());
-        batch.forEach(message -> signatures.add(new Effect.SendBinding(message)));
+        List<Effect.Binding> signatures = new ArrayList<>();
+        CommitmentTransactions.startBatch(commitments).map(Effect.SendBinding::new).ifPresent(signatures::add);
+        CommitmentTransactions.batch(commitments.proposing(link.proposed(), List.of()), View.REMOTE_NEXT)
+                .forEach(message -> signatures.add(new Effect.SignBinding(message)));
         return draft.decision(event, signatures);
     }
 
@@ -104,15 +102,13 @@ final class CommitmentDance {
         CommitmentSigned message = signed.getFirst();
         Commitments next = commitments.proposing(List.of(), link.received());
         Limits.checkSigned(commitments, link, context);
-        CommitmentTransactions.faultIn(next, context.signer(), message).ifPresent(fault -> {
-            throw Violation.warn(fault);
-        });
+        Decision verified = CommitmentBatches.verify(next, signed, link, context.keys());
         Event.CommitmentReceived event = new Event.CommitmentReceived(link.received(), message.signature(),
                 message.htlcSignatures(), context.nowMs());
         Normal after = (Normal) state.apply(event);
-        DecisionDraft draft = new DecisionDraft(
-                link.receiving(List.of()).accepting().keepingTaken(liveIds(after)));
-        CommitmentBatches.ofCandidates(next, signed, context.signer()).ifPresent(draft::event);
+        DecisionDraft draft = new DecisionDraft(link.receiving(List.of()).with(link.acks().keepingTaken(
+                id -> after.funded().commitments().received().get(id).isPresent())).accepting());
+        CommitmentBatches.ofCandidates(next, signed).ifPresent(draft::event);
         List<ForwardRecord> forwards = after.funded().debts().history().entrySet().stream()
                 .filter(entry -> !state.funded().debts().history().containsKey(entry.getKey()))
                 .map(Map.Entry::getValue).toList();
@@ -124,16 +120,14 @@ final class CommitmentDance {
         if (CrossedUpdates.isRateTooMuch(after.funded().commitments(), draft.link(), context.policy())) {
             if (CrossedUpdates.isOldRateTooMuch(after.funded().commitments(), link.proposed())) {
                 // Recorded, so that they cannot cross again. The revocation follows over the next connection.
-                return draft.decision(event, List.of()).and(CrossedUpdates.takeBack(after, draft.link()));
+                return verified.and(draft.decision(event, List.of())).and(CrossedUpdates.takeBack(after, draft.link()));
             }
             takeRateBack(after.funded().commitments(), draft, context);
         }
         Forwarding.requestSign(after.funded().commitments(), draft);
-        long revoked = commitments.localNumber();
-        RevokeAndAck answer = new RevokeAndAck(commitments.params().channelId(),
-                context.signer().commitmentSecret(revoked), context.signer().commitmentPoint(revoked + 2),
-                TlvStream.EMPTY);
-        return ShuttingDown.finish(after, draft, event, List.of(new Effect.SendBinding(answer)), context);
+        Unsigned revocation = new Unsigned.Revocation(commitments.params().channelId(), commitments.localNumber());
+        return verified.and(
+                ShuttingDown.finish(after, draft, event, List.of(new Effect.SignBinding(revocation)), context));
     }
 
     /** A chunk of revoked HTLCs leaves as soon as it is full. */
@@ -156,12 +150,6 @@ final class CommitmentDance {
         draft.effect(new Effect.Send(fee.toMessage(commitments.params().channelId())));
     }
 
-    private static Set<Long> liveIds(Normal state) {
-        Set<Long> ids = new HashSet<>();
-        state.funded().commitments().received().htlcs().forEach(htlc -> ids.add(htlc.id()));
-        return ids;
-    }
-
     /** The peer has revoked its commitment: HTLCs become irrevocable and find out where they go. */
     static Decision revokeAndAck(Normal state, Link link, RevokeAndAck message, Context context) {
         Commitments commitments = state.funded().commitments();
@@ -171,6 +159,8 @@ final class CommitmentDance {
                 message.nextPerCommitmentPoint());
         Normal after = (Normal) state.apply(event);
         DecisionDraft draft = new DecisionDraft(link.awaiting(Optional.empty()));
+        draft.effect(new Effect.TellSigner(
+                new SignerRequest.ValidateRevocation(commitments.remote().number(), event.secret())));
         after.funded().debts().upstream().forEach((origin, outcome) -> {
             if (!state.funded().debts().upstream().containsKey(origin)) {
                 draft.effect(new Effect.SettleUpstream(origin, outcome));

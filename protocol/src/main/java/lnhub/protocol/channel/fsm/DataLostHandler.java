@@ -48,7 +48,7 @@ record DataLostHandler(DataLost state) implements LiveHandler {
         if (!FundingSpends.spendsOurs(state.funded().funding(), spend)) {
             return false;
         }
-        FundingSpend kind = FundingSpends.kind(state, context.signer(), seen);
+        FundingSpend kind = FundingSpends.kind(state, context.keys(), seen);
         return ClosingTransaction.isMutualClose(seen) || kind instanceof FundingSpend.Peers
                 || kind instanceof FundingSpend.PeersFuture;
     }

@@ -76,7 +76,7 @@ interface LiveHandler extends StateHandler {
                     DataLostHandler.seeingSpend(state(), link, seen.transaction(), context);
             case Command.OfferHtlc offer -> Forwarding.offer(state(), link, offer.offer(), context);
             case Command.SettleAcked acked -> Forwarding.acked(state(), link, acked.origin());
-            case Command.ForwardsStored stored -> Decision.none(link.storing(stored.htlcIds()));
+            case Command.ForwardsStored stored -> Decision.none(link.with(link.acks().storing(stored.htlcIds())));
             case Command.RevokedStored stored -> revokedStored(stored.upTo(), link);
             case Command.Settle settle -> Forwarding.settle(state(), link, settle, context);
             case Command.EndHeld end -> Holding.end(state(), link, end, context);
@@ -99,7 +99,7 @@ interface LiveHandler extends StateHandler {
     private Decision revokedStored(long upTo, Link link) {
         RevokedQueue queue = funded().debts().revoked();
         return Decision.none(!queue.awaits(upTo) || queue.leavesGap(upTo, link.acks().revokedStored()) ? link
-                : link.storingRevoked(upTo));
+                : link.with(link.acks().storingRevoked(upTo)));
     }
 
     /** The peer's channel_reestablish fits: messages may flow again. @param effects what is sent again, first */

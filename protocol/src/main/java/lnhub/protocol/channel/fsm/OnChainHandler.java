@@ -13,7 +13,6 @@ import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.ReestablishNumbers;
 import lnhub.protocol.channel.closing.CloseCpfp;
 import lnhub.protocol.channel.closing.UnilateralClose;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.enforcement.Enforcement;
 import lnhub.protocol.channel.enforcement.ForgottenPreimages;
 import lnhub.protocol.channel.enforcement.HtlcStakes;
@@ -22,7 +21,7 @@ import lnhub.protocol.channel.forwarding.Holding;
 import lnhub.protocol.channel.splicing.ForgottenSplices;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeePolicy;
-import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.UpdateFulfillHtlc;
@@ -116,13 +115,13 @@ record OnChainHandler(OnChain state) implements LiveHandler {
      */
     private Decision answer(ChannelReestablish theirs, Link link, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
-        boolean provesLoss = ReestablishNumbers.provesLoss(funded().commitments(), theirs, context.signer());
+        boolean provesLoss = ReestablishNumbers.provesLoss(funded().commitments(), theirs, context.keys());
         if (provesLoss) {
             if (!state.lost()) {
                 draft.event(new Event.DataLost("the peer has the secret of our commitment: data is lost"));
             }
             if (state.facts().spend().isEmpty()) {
-                draft.effect(new Effect.Send(Reestablish.allForgotten(funded().params(), context.signer())));
+                draft.effect(new Effect.Send(Reestablish.allForgotten(funded().params(), context.keys())));
             }
         }
         // Its block is undone. An error would have the peer publish its commitment against it (BOLT 1).
@@ -139,8 +138,8 @@ record OnChainHandler(OnChain state) implements LiveHandler {
 
     /** Whether what we publish is our commitment already. */
     private boolean isOurs(Context context) {
-        Bytes ours = CommitmentTransactions.signedLocal(funded().commitments(), context.signer());
-        return state.transaction().filter(ours::equals).isPresent();
+        Bytes32 ours = Enforcement.ourCommitment(state, context).build().txid();
+        return state.transaction().filter(raw -> ChainTransaction.parse(raw).txid().equals(ours)).isPresent();
     }
 
     @Override

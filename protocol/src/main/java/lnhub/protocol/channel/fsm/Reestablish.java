@@ -20,7 +20,6 @@ import lnhub.protocol.channel.ReestablishNumbers;
 import lnhub.protocol.channel.closing.ShuttingDown;
 import lnhub.protocol.channel.closing.TemporaryErrors;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Update;
@@ -29,14 +28,14 @@ import lnhub.protocol.channel.forwarding.Disconnection;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.channel.opening.Readiness;
 import lnhub.protocol.channel.splicing.SpliceReestablish;
+import lnhub.protocol.signer.ChannelPublicKeys;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReady;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.Features;
-import lnhub.protocol.wire.RevokeAndAck;
-import lnhub.protocol.wire.TlvStream;
 
 /** Connections come and go (BOLT 2, "Message Retransmission"). All that is sent again derives from durable state. */
 final class Reestablish {
@@ -62,7 +61,7 @@ final class Reestablish {
                 : commitments.secrets().get(revoked - 1).orElseThrow();
         ChannelReestablish message = new ChannelReestablish(commitments.params().channelId(),
                 commitments.localNumber() + 1, revoked, lastSecret,
-                context.signer().commitmentPoint(commitments.localNumber()),
+                context.keys().commitmentPoint(commitments.localNumber()),
                 SpliceReestablish.tlvs(state, draft.link()));
         return draft.decision(new Event.WriteBarrier(), List.of(new Effect.SendBinding(message)));
     }
@@ -79,8 +78,8 @@ final class Reestablish {
         return start.and(StateHandler.of(state).decide(message, start.link(), context));
     }
 
-    static ChannelReestablish allForgotten(ChannelParams params, ChannelSigner signer) {
-        return ChannelReestablish.zeros(params.channelId(), signer.commitmentPoint(0));
+    static ChannelReestablish allForgotten(ChannelParams params, ChannelPublicKeys keys) {
+        return ChannelReestablish.zeros(params.channelId(), keys.commitmentPoint(0));
     }
 
     /** The first message on a connection must be the peer's channel_reestablish, but for {@link #ahead}. */
@@ -89,7 +88,7 @@ final class Reestablish {
             return ahead(state, link, message, context);
         }
         ChannelReestablish theirs = SpliceReestablish.normalised(state, received);
-        return switch (ReestablishNumbers.of(state.funded().commitments(), theirs, context.signer())) {
+        return switch (ReestablishNumbers.of(state.funded().commitments(), theirs, context.keys())) {
             case ReestablishNumbers.WeAreBehind behind -> Disconnection.lost(state, link, behind.reason());
             case ReestablishNumbers.PeerIsBehind old -> throw tooOld(link, old.reason());
             case ReestablishNumbers.Resume overtaken when link.phase() == Link.Phase.TROUBLED -> Decision.none(link);
@@ -125,7 +124,7 @@ final class Reestablish {
     /** After numbers that had stalled, or while we hang up, the peer may yet prove that it is we who are behind. */
     static boolean isLateProof(Live state, Link link, ChannelReestablish theirs, Context context) {
         return (link.isUp() || link.phase() == Link.Phase.DOWN) && state.maySignLater()
-                && ReestablishNumbers.provesLoss(state.funded().commitments(), theirs, context.signer());
+                && ReestablishNumbers.provesLoss(state.funded().commitments(), theirs, context.keys());
     }
 
     /** The link does not know of a connection that is kept after old numbers: over that the peer is asked, too. */
@@ -145,7 +144,7 @@ final class Reestablish {
     private static Decision ahead(Live state, Link link, ChannelMessage message, Context context) {
         return switch (message) {
             case ChannelReady ready when state instanceof AwaitingReady waiting ->
-                    new Readiness(waiting).readyFirst(ready, link.readyFirst(), context);
+                    new Readiness(waiting).readyFirst(ready, link.with(Link.Phase.READY_FIRST), context);
             case ChannelReady again -> Decision.none(link);
             case AnnouncementSignatures half -> Decision.none(link.keeping(half));
             default -> throw Violation.warn("expected channel_reestablish, got a message of type " + message.type());
@@ -165,7 +164,7 @@ final class Reestablish {
         boolean unused = theirs.nextCommitmentNumber() == 1 && commitments.localNumber() == 0
                 && !SpliceReestablish.hasSpliced(state, theirs);
         if (unused && state.funded().localReady() || mayLackAlias(state, link)) {
-            effects.add(new Effect.Send(Readiness.channelReady(commitments.params(), link, context.signer())));
+            effects.add(new Effect.Send(Readiness.channelReady(commitments.params(), link, context.keys())));
         }
         // Who has negotiated a close cannot read it any more, see ShuttingDown.hasNoHtlcsLeft. But a funder whose
         // update_fee has crossed our shutdown waits for it.
@@ -173,14 +172,14 @@ final class Reestablish {
                 && commitments.offered().isEmpty() && (commitments.params().funder() || commitments.fees().isEmpty());
         boolean resendCommitment = resume.resendCommitment() && !negotiated;
         if (resume.resendRevocation() && resendCommitment && commitments.commitmentSentLast()) {
-            effects.add(new Effect.Send(revocation(commitments, context.signer())));
-            resendCommitment(commitments, context.signer(), effects);
+            effects.add(lastRevocation(commitments));
+            resendCommitment(commitments, effects);
         } else {
             if (resendCommitment) {
-                resendCommitment(commitments, context.signer(), effects);
+                resendCommitment(commitments, effects);
             }
             if (resume.resendRevocation()) {
-                effects.add(new Effect.Send(revocation(commitments, context.signer())));
+                effects.add(lastRevocation(commitments));
             }
         }
         Link.Phase phase = TemporaryErrors.mayBeBorked(link, resume) ? Link.Phase.UNPROVEN : Link.Phase.RESUMED;
@@ -197,8 +196,7 @@ final class Reestablish {
                 && link.has(Features.SCID_ALIAS) && !link.quiescence().isActive();
     }
 
-    private static void resendCommitment(Commitments commitments, ChannelSigner signer,
-            List<Effect.Unbinding> effects) {
+    private static void resendCommitment(Commitments commitments, List<Effect.Unbinding> effects) {
         List<Update> updates = commitments.unacked();
         Optional<Update> rate = updates.stream().filter(Update.Fee.class::isInstance).reduce((first, last) -> last);
         for (Update update : removalsFirst(updates)) {
@@ -207,8 +205,8 @@ final class Reestablish {
                 effects.add(new Effect.Send(update.toMessage(commitments.params().channelId())));
             }
         }
-        CommitmentTransactions.signAll(commitments, signer, View.REMOTE_SIGNED)
-                .forEach(message -> effects.add(new Effect.Send(message)));
+        CommitmentTransactions.startBatch(commitments).map(Effect.Send::new).ifPresent(effects::add);
+        CommitmentTransactions.batch(commitments, View.REMOTE_SIGNED).forEach(it -> effects.add(new Effect.Sign(it)));
     }
 
     /**
@@ -219,10 +217,7 @@ final class Reestablish {
         return updates.stream().sorted(Comparator.comparing(update -> !(update instanceof Update.Remove))).toList();
     }
 
-    /** The revocation of the commitment before our current one. */
-    static RevokeAndAck revocation(Commitments commitments, ChannelSigner signer) {
-        long number = commitments.localNumber();
-        return new RevokeAndAck(commitments.params().channelId(), signer.commitmentSecret(number - 1),
-                signer.commitmentPoint(number + 1), TlvStream.EMPTY);
+    private static Effect.Sign lastRevocation(Commitments ours) {
+        return new Effect.Sign(new Unsigned.Revocation(ours.params().channelId(), ours.localNumber() - 1));
     }
 }

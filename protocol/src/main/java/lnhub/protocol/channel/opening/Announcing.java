@@ -18,7 +18,7 @@ import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
-import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
@@ -26,12 +26,11 @@ import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.GossipSigning;
-import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.Warning;
 
 /** The two halves of a channel_announcement (BOLT 7, "The announcement_signatures Message"). */
 public final class Announcing {
-    private static final Signature NONE = Signature.wrap(new byte[Signature.SIZE]);
+    private static final Funding.Announcement BLANK = new Funding.Announcement(Unsigned.BLANK, Unsigned.BLANK);
 
     private Announcing() {
     }
@@ -68,18 +67,17 @@ public final class Announcing {
     private static void send(Normal state, DecisionDraft draft, Context context) {
         sendIfDue(state, draft, context);
         state.funded().funding().remoteAnnouncement().filter(_ -> isAllowed(state, draft.link(), context))
-                .ifPresent(half -> draft.effect(new Effect.AnnounceChannel(complete(state, half, context),
-                        state.funded().funding().capacitySat(), state.funded().funding().outPoint())));
+                .ifPresent(half -> draft.effect(new Effect.Sign(new Unsigned.Announcement(
+                        announcement(state.funded().commitments(), context.chainHash(), half),
+                        state.funded().funding().output()))));
     }
 
     /** Not while the channel is quiescent: Core Lightning disconnects at it while it waits for tx_signatures. */
     public static void sendIfDue(Normal state, DecisionDraft draft, Context context) {
         Link link = draft.link();
         if (link.halves().ours() == Ours.DUE && !link.quiescence().isActive() && isAllowed(state, link, context)) {
-            ChannelAnnouncement unsigned = unsigned(state, context);
-            draft.effect(new Effect.Send(new AnnouncementSignatures(state.funded().params().channelId(),
-                    state.funded().shortChannelId().orElseThrow(), context.nodeKey().signChannelAnnouncement(unsigned),
-                    context.signer().signAnnouncement(unsigned), TlvStream.EMPTY)));
+            draft.effect(new Effect.Sign(new Unsigned.AnnouncementHalf(state.funded().params().channelId(),
+                    announcement(state.funded().commitments(), context.chainHash(), BLANK))));
             draft.link(link.with(Ours.SENT));
         }
     }
@@ -143,37 +141,21 @@ public final class Announcing {
 
     /** Whether this is the peer's half of the channel's announcement. */
     public static boolean isSignedByPeer(Commitments channel, Bytes32 chainHash, Funding.Announcement half) {
-        Bytes32 hash = GossipSigning.signedHash(announcement(channel, chainHash, NONE, NONE, NONE, NONE));
+        Bytes32 hash = GossipSigning.signedHash(announcement(channel, chainHash, half));
         return Secp256k1.verify(hash, half.nodeSignature(), channel.params().remoteNodeId())
                 && Secp256k1.verify(hash, half.bitcoinSignature(), channel.funding().remoteKey());
     }
 
-    private static boolean weAreNode1(ChannelParams params) {
-        return params.localNodeId().compareTo(params.remoteNodeId()) < 0;
-    }
-
-    private static ChannelAnnouncement unsigned(Normal state, Context context) {
-        return announcement(state.funded().commitments(), context.chainHash(), NONE, NONE, NONE, NONE);
-    }
-
-    private static ChannelAnnouncement complete(Normal state, Funding.Announcement half, Context context) {
-        ChannelAnnouncement unsigned = unsigned(state, context);
-        Signature node = context.nodeKey().signChannelAnnouncement(unsigned);
-        Signature funding = context.signer().signAnnouncement(unsigned);
-        Commitments channel = state.funded().commitments();
-        Bytes32 chain = context.chainHash();
-        return weAreNode1(channel.params())
-                ? announcement(channel, chain, node, half.nodeSignature(), funding, half.bitcoinSignature())
-                : announcement(channel, chain, half.nodeSignature(), node, half.bitcoinSignature(), funding);
-    }
-
-    private static ChannelAnnouncement announcement(Commitments channel, Bytes32 chainHash, Signature node1,
-            Signature node2, Signature bitcoin1, Signature bitcoin2) {
+    /** With our own two signatures blank. */
+    private static ChannelAnnouncement announcement(Commitments channel, Bytes32 chainHash, Funding.Announcement peer) {
         ChannelParams params = channel.params();
-        boolean first = weAreNode1(params);
+        boolean first = params.localNodeId().compareTo(params.remoteNodeId()) < 0;
+        Funding.Announcement one = first ? BLANK : peer;
+        Funding.Announcement two = first ? peer : BLANK;
         PublicKey localFunding = channel.funding().localKey();
         PublicKey remoteFunding = channel.funding().remoteKey();
-        return new ChannelAnnouncement(node1, node2, bitcoin1, bitcoin2, Features.EMPTY, chainHash,
+        return new ChannelAnnouncement(one.nodeSignature(), two.nodeSignature(), one.bitcoinSignature(),
+                two.bitcoinSignature(), Features.EMPTY, chainHash,
                 channel.funding().shortChannelId().orElseThrow(),
                 first ? params.localNodeId() : params.remoteNodeId(),
                 first ? params.remoteNodeId() : params.localNodeId(),

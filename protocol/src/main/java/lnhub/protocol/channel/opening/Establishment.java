@@ -16,13 +16,11 @@ import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.SideParams;
-import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.forwarding.CommitmentFeerate;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.channel.limits.Violation;
-import lnhub.protocol.crypto.Secp256k1;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.transactions.CoinChoice;
-import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.FundingScript;
@@ -119,7 +117,7 @@ public final class Establishment {
         OpeningTerms agreed = terms.accepted(
                 new OpeningTerms.Remote(remote, accept.fundingPubkey(), accept.firstPerCommitmentPoint()), depth);
         Opening.checkFirstCommitment(agreed);
-        Bytes script = FundingScript.scriptPubkey(context.signer().fundingKey(), accept.fundingPubkey());
+        Bytes script = FundingScript.scriptPubkey(context.keys().fundingKey(), accept.fundingPubkey());
         return Decision.of(link.with(Optional.of(agreed)), agreed.coins().<Effect.Unbinding>map(coins ->
                 new Effect.FundChannel(script, agreed.fundingSat(), fundingFeeratePerKw(agreed, context), coins))
                 .orElseGet(() -> new Effect.Answer(
@@ -141,15 +139,14 @@ public final class Establishment {
         ChannelParams params = terms.params(prepared.funding(), context.nodeId(),
                 link.features().orElseThrow().anySegwit());
         Event.Opened opened = terms.opened(context.blockHeight());
-        FundingOutput funding = terms.funding(prepared.funding(), context.signer().fundingKey());
-        Commitment theirs = CommitmentTransactions.remote(Unfunded.first(params, funding, opened,
-                Unfunded.NONE).commitments(), opened.remoteFirstPoint(), 0, View.REMOTE);
+        FundingOutput funding = terms.funding(prepared.funding(), context.keys().fundingKey());
+        Commitments first = Unfunded.first(params, funding, opened, Unfunded.NONE).commitments();
         FundingCreated message = new FundingCreated(terms.temporaryChannelId(), prepared.funding().txid(),
-                prepared.funding().index(), context.signer().signRemoteCommitment(theirs).signature(), TlvStream.EMPTY);
+                prepared.funding().index(), Unsigned.BLANK, TlvStream.EMPTY);
         return Decision.recorded(link.with(Optional.empty()),
                 new Event.FundingCreatedSent(params, funding, opened, prepared.transaction()),
                 new Effect.ChannelIdAssigned(terms.temporaryChannelId(), params.channelId()),
-                new Effect.SendBinding(message));
+                new Effect.SignBinding(new Unsigned.ToPeer(message, CommitmentTransactions.signCurrentRemote(first))));
     }
 
     // --- as fundee ---
@@ -205,23 +202,22 @@ public final class Establishment {
         OpeningTerms terms = link.negotiation().filter(n -> !n.funder())
                 .orElseThrow(() -> Violation.warn("funding_created without accept_channel"));
         OutPoint outPoint = new OutPoint(created.fundingTxid(), created.fundingOutputIndex());
-        FundingOutput funding = terms.funding(outPoint, context.signer().fundingKey());
+        FundingOutput funding = terms.funding(outPoint, context.keys().fundingKey());
         ChannelParams params = terms.params(outPoint, context.nodeId(), link.features().orElseThrow().anySegwit());
         Event.Opened opened = terms.opened(context.blockHeight());
         Funded funded = Unfunded.first(params, funding, opened, created.signature());
         Commitments first = funded.commitments();
-        Commitment ours = CommitmentTransactions.local(first, context.signer(), 0, View.LOCAL);
-        Violation.check(Secp256k1.verify(ours.sighash(), created.signature(), funding.remoteKey()),
+        var ours = CommitmentTransactions.currentLocal(first);
+        Violation.check(CommitmentTransactions.faultIn(ours, context.keys()).isEmpty(),
                 "invalid signature of the first commitment");
-        Commitment theirs = CommitmentTransactions.remote(first, opened.remoteFirstPoint(), 0, View.REMOTE);
-        FundingSigned message = new FundingSigned(params.channelId(),
-                context.signer().signRemoteCommitment(theirs).signature(), TlvStream.EMPTY);
+        Unsigned message = new Unsigned.ToPeer(new FundingSigned(params.channelId(), Unsigned.BLANK, TlvStream.EMPTY),
+                CommitmentTransactions.signCurrentRemote(first));
         Decision signed = Decision.recorded(link.with(Optional.empty()),
                 new Event.FundingSignedSent(params, funding, opened, created.signature()),
                 new Effect.ChannelIdAssigned(terms.temporaryChannelId(), params.channelId()),
-                new Effect.SendBinding(message), Live.watch(funded));
+                new Effect.TellSigner(ours), new Effect.SignBinding(message), Live.watch(funded));
         return params.zeroConf() ? signed.and(Decision.of(signed.link(),
-                new Effect.Send(Readiness.channelReady(params, link, context.signer())))) : signed;
+                new Effect.Send(Readiness.channelReady(params, link, context.keys())))) : signed;
     }
 
     // --- from a backup ---

@@ -13,10 +13,7 @@ import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
-import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.forwarding.Disconnection;
-import lnhub.protocol.crypto.Secp256k1;
-import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.FundingSigned;
@@ -37,8 +34,9 @@ public record FundingSignature(AwaitingSignature state) {
 
     public Decision signed(FundingSigned message, Link link, Context context) {
         Commitments commitments = state.funded().commitments();
-        Commitment ours = CommitmentTransactions.local(commitments, context.signer(), 0, View.LOCAL);
-        if (!Secp256k1.verify(ours.sighash(), message.signature(), commitments.funding().remoteKey())) {
+        var ours = CommitmentTransactions.currentLocal(
+                commitments.with(commitments.funding().signed(message.signature(), List.of())));
+        if (CommitmentTransactions.faultIn(ours, context.keys()).isPresent()) {
             return abandon(link, "invalid signature of the first commitment in funding_signed");
         }
         OutPoint funding = commitments.funding().outPoint();
@@ -47,10 +45,10 @@ public record FundingSignature(AwaitingSignature state) {
                         new Effect.PublishTx(transaction),
                         new Effect.Answer(new Effect.Outcome.FundingPublished(funding))))
                 .orElseGet(() -> List.of(Live.watch(funded), new Effect.Answer(new Effect.Outcome.Agreed(funding))));
-        Decision signed =
-                new Decision.Recorded(link, List.of(new Event.FundingSignedReceived(message.signature())), effects);
+        Decision signed = Decision.of(link, new Effect.TellSigner(ours)).and(
+                new Decision.Recorded(link, List.of(new Event.FundingSignedReceived(message.signature())), effects));
         return funded.params().zeroConf() ? signed.and(Decision.of(link,
-                new Effect.Send(Readiness.channelReady(funded.params(), link, context.signer())))) : signed;
+                new Effect.Send(Readiness.channelReady(funded.params(), link, context.keys())))) : signed;
     }
 
     public Decision abandon(Link link, String reason) {

@@ -37,7 +37,7 @@ final class Opening {
         ChannelPolicy policy = context.policy();
         // The limit can never be changed, so the whole capacity means none: a splice may raise the capacity.
         long shareMsat = policy.maxHtlcValueInFlightMsat(fundingSat);
-        return new SideParams(context.signer().basepoints(), policy.dustLimitSat(),
+        return new SideParams(context.keys().basepoints(), policy.dustLimitSat(),
                 shareMsat < fundingSat * 1000 ? shareMsat : Long.MAX_VALUE, policy.reserveSat(fundingSat, peerDustLimitSat),
                 policy.htlcMinimumMsat(), policy.toSelfDelay(), Math.min(policy.maxAcceptedHtlcs(), format.maxHtlcs()),
                 features.upfrontShutdown() ? Optional.of(closeScript) : Optional.empty());
@@ -49,8 +49,8 @@ final class Opening {
         return new OpenChannel(context.chainHash(), terms.temporaryChannelId(), terms.fundingSat(), terms.pushMsat(),
                 local.dustLimitSat(), local.maxHtlcValueInFlightMsat(), local.channelReserveSat(),
                 local.htlcMinimumMsat(), terms.feeratePerKw(), local.toSelfDelay(), local.maxAcceptedHtlcs(),
-                context.signer().fundingKey(), keys.revocation(), keys.payment(), keys.delayedPayment(), keys.htlc(),
-                context.signer().commitmentPoint(0), terms.announce() ? ANNOUNCE_CHANNEL : 0,
+                context.keys().fundingKey(), keys.revocation(), keys.payment(), keys.delayedPayment(), keys.htlc(),
+                context.keys().commitmentPoint(0), terms.announce() ? ANNOUNCE_CHANNEL : 0,
                 ChannelTlvs.opening(Optional.of(local.upfrontShutdownScript().orElse(Bytes.EMPTY)),
                         channelType(terms.format()).or(variations(terms.aliasOnly(), terms.zeroConf()))));
     }
@@ -61,8 +61,8 @@ final class Opening {
         Basepoints keys = local.basepoints();
         return new AcceptChannel(terms.temporaryChannelId(), local.dustLimitSat(), local.maxHtlcValueInFlightMsat(),
                 local.channelReserveSat(), local.htlcMinimumMsat(), terms.zeroConf() ? 0 : terms.minimumDepth(),
-                local.toSelfDelay(), local.maxAcceptedHtlcs(), context.signer().fundingKey(), keys.revocation(),
-                keys.payment(), keys.delayedPayment(), keys.htlc(), context.signer().commitmentPoint(0),
+                local.toSelfDelay(), local.maxAcceptedHtlcs(), context.keys().fundingKey(), keys.revocation(),
+                keys.payment(), keys.delayedPayment(), keys.htlc(), context.keys().commitmentPoint(0),
                 ChannelTlvs.opening(Optional.of(local.upfrontShutdownScript().orElse(Bytes.EMPTY)), channelType));
     }
 

@@ -10,7 +10,7 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.channel.commitment.ChannelSigner;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.wire.ChannelReady;
 import lnhub.protocol.wire.ChannelTlvs;
 import lnhub.protocol.wire.Features;
@@ -21,7 +21,7 @@ public record Readiness(AwaitingReady state) {
     public Decision deep(Command.FundingDeep deep, Link link, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
         if (!state.funded().localReady() && (link.isUp() || link.phase() == Link.Phase.READY_FIRST)) {
-            draft.effect(new Effect.Send(channelReady(state.funded().params(), link, context.signer())));
+            draft.effect(new Effect.Send(channelReady(state.funded().params(), link, context.keys())));
         }
         return ready(draft, new Event.FundingConfirmed(deep.shortChannelId()), context);
     }
@@ -35,7 +35,7 @@ public record Readiness(AwaitingReady state) {
     public Decision readyFirst(ChannelReady ready, Link link, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
         if (state.funded().localReady()) {
-            draft.effect(new Effect.Send(channelReady(state.funded().params(), link, context.signer())));
+            draft.effect(new Effect.Send(channelReady(state.funded().params(), link, context.keys())));
         }
         return received(ready, draft, context);
     }
@@ -51,9 +51,9 @@ public record Readiness(AwaitingReady state) {
     }
 
     /** Eclair puts a channel that is not public into its invoices by our alias, or not at all. */
-    public static ChannelReady channelReady(ChannelParams params, Link link, ChannelSigner signer) {
+    public static ChannelReady channelReady(ChannelParams params, Link link, ChannelPublicKeys keys) {
         boolean named = !params.announced() || params.zeroConf() || link.has(Features.SCID_ALIAS);
-        return new ChannelReady(params.channelId(), signer.commitmentPoint(1),
+        return new ChannelReady(params.channelId(), keys.commitmentPoint(1),
                 named ? ChannelTlvs.ofAlias(params.alias()) : TlvStream.EMPTY);
     }
 }

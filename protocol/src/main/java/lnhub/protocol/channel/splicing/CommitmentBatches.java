@@ -1,18 +1,20 @@
 package lnhub.protocol.channel.splicing;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import lnhub.protocol.channel.CommitmentBatch;
 import lnhub.protocol.channel.Decision;
+import lnhub.protocol.channel.DecisionDraft;
+import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Link;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.commitment.FundingSignatures;
 import lnhub.protocol.channel.limits.Violation;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.SpliceTlvs;
 import lnhub.protocol.wire.StartBatch;
@@ -49,22 +51,29 @@ public final class CommitmentBatches {
     }
 
     /**
-     * Checks the signatures on the candidates' outputs.
+     * Checks the peer's signatures on each funding, and passes them on to the signer.
      *
      * @param next with the updates that are signed
      * @param signed as from {@link #byFunding}
-     * @return what records them; empty without a pending splice
      */
-    public static Optional<Event> ofCandidates(Commitments next, List<CommitmentSigned> signed, ChannelSigner signer) {
-        List<FundingSignatures> all = new ArrayList<>();
-        for (int i = 1; i < signed.size(); i++) {
+    public static Decision verify(Commitments next, List<CommitmentSigned> signed, Link link, ChannelPublicKeys keys) {
+        DecisionDraft draft = new DecisionDraft(link);
+        for (int i = 0; i < signed.size(); i++) {
             Funding funding = next.fundings().get(i);
-            CommitmentSigned message = signed.get(i);
-            CommitmentTransactions.faultIn(next.on(funding), signer, message).ifPresent(fault -> {
-                throw Violation.warn(fault + " on splice " + funding.txid().reversed());
-            });
-            all.add(new FundingSignatures(funding.txid(), message.signature(), message.htlcSignatures()));
+            var commitment = CommitmentTransactions.nextLocal(i == 0 ? next : next.on(funding), signed.get(i));
+            Optional<String> fault = CommitmentTransactions.faultIn(commitment, keys);
+            if (fault.isPresent()) {
+                throw Violation.warn(fault.get() + (i == 0 ? "" : " on splice " + funding.txid().reversed()));
+            }
+            draft.effect(new Effect.TellSigner(commitment));
         }
-        return all.isEmpty() ? Optional.empty() : Optional.of(new Event.SpliceCommitmentsReceived(List.copyOf(all)));
+        return draft.decision();
+    }
+
+    /** What records the signatures on the candidates' outputs; empty without a pending splice. */
+    public static Optional<Event> ofCandidates(Commitments next, List<CommitmentSigned> signed) {
+        List<FundingSignatures> all = IntStream.range(1, signed.size()).mapToObj(i -> new FundingSignatures(
+                next.fundings().get(i).txid(), signed.get(i).signature(), signed.get(i).htlcSignatures())).toList();
+        return all.isEmpty() ? Optional.empty() : Optional.of(new Event.SpliceCommitmentsReceived(all));
     }
 }

@@ -97,7 +97,7 @@ public final class SpliceReestablish {
         if (complete.isPresent() || theirs.get().txid().equals(state.funded().funding().txid())) {
             // Of one that is buried or replaced the peer has all it needs from the chain.
             return Decision.of(link, complete.filter(attempt -> attempt.transaction().isPresent()).stream()
-                    .map(attempt -> new Effect.Send(new SpliceSigning(state, attempt, context).signatures()))
+                    .map(attempt -> new Effect.Sign(new SpliceSigning(state, attempt, context).signatures()))
                     .toArray(Effect.Unbinding[]::new));
         }
         return abort(state, link, context);
@@ -122,10 +122,10 @@ public final class SpliceReestablish {
         DecisionDraft draft = new DecisionDraft(link.with(Quiescence.begun(context.steadyMs(), attempt.initiator(),
                 new SpliceStep.Signing()).stfuSent().stfuReceived(attempt.initiator())));
         if (theirs.filter(SpliceTlvs.NamedFunding::retransmit).isPresent()) {
-            draft.effect(new Effect.Send(ours.commitment()));
+            draft.effect(new Effect.Sign(ours.commitment()));
         }
         if (theirs.isPresent() && attempt.isSigned()) {
-            draft.effect(new Effect.Send(ours.signatures()));
+            draft.effect(new Effect.Sign(ours.signatures()));
         }
         return draft.decision();
     }

@@ -1,7 +1,6 @@
 package lnhub.protocol.channel.splicing;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Decision;
@@ -21,16 +20,16 @@ import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.interactivetx.NegotiationFailure;
-import lnhub.protocol.interactivetx.Owner;
 import lnhub.protocol.interactivetx.PeerWitnesses;
 import lnhub.protocol.interactivetx.SharedTransaction;
+import lnhub.protocol.signer.SignerRequest;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.transactions.FundingOutput;
-import lnhub.protocol.transactions.FundingScript;
-import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.SpliceTlvs;
+import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.TxSignatures;
 
 /**
@@ -68,12 +67,13 @@ record SpliceSigning(Normal state, SpliceAttempt attempt, Context context) {
     Decision prepared(List<Bytes> witnesses, Link link) {
         DecisionDraft draft = new DecisionDraft(link);
         draft.event(new Event.SpliceTxidUsed(new Splices.UsedTxid(attempt.txid(), transaction().lockTime())));
-        draft.bind(new Event.SpliceCommitmentSent(witnesses), new Effect.SendBinding(commitment()));
+        draft.bind(new Event.SpliceCommitmentSent(witnesses), new Effect.SignBinding(commitment()));
         return thenSignIfFirst(draft.decision());
     }
 
-    CommitmentSigned commitment() {
-        return CommitmentTransactions.signCurrent(commitments().on(attempt.funding()), context.signer());
+    Unsigned commitment() {
+        Commitments spliced = commitments().on(attempt.funding());
+        return CommitmentTransactions.commitmentSigned(spliced, CommitmentTransactions.signCurrentRemote(spliced));
     }
 
     /** No revocation follows: the commitment number stays. */
@@ -83,12 +83,14 @@ record SpliceSigning(Normal state, SpliceAttempt attempt, Context context) {
                     "commitment_signed before the splice is signed");
             return Decision.none(link);
         }
-        CommitmentTransactions.faultInCurrent(commitments().on(attempt.funding()), context.signer(), message)
-                .ifPresent(fault -> {
-                    throw new NegotiationFailure(fault);
-                });
+        var ours = CommitmentTransactions.currentLocal(
+                commitments().on(attempt.funding().signed(message.signature(), message.htlcSignatures())));
+        CommitmentTransactions.faultIn(ours, context.keys()).ifPresent(fault -> {
+            throw new NegotiationFailure(fault);
+        });
         return thenSignIfFirst(Decision.recorded(link, new Event.SpliceCommitmentsReceived(
-                List.of(new FundingSignatures(attempt.txid(), message.signature(), message.htlcSignatures())))));
+                List.of(new FundingSignatures(attempt.txid(), message.signature(), message.htlcSignatures()))),
+                new Effect.TellSigner(ours)));
     }
 
     private Decision thenSignIfFirst(Decision before) {
@@ -99,21 +101,17 @@ record SpliceSigning(Normal state, SpliceAttempt attempt, Context context) {
     }
 
     private Decision sign(Link link) {
-        return Decision.recorded(link, new Event.SpliceSignaturesSent(), new Effect.SendBinding(signatures()));
+        return Decision.recorded(link, new Event.SpliceSignaturesSent(), new Effect.SignBinding(signatures()));
     }
 
     /** Signatures are deterministic, so a retransmission repeats them. */
-    TxSignatures signatures() {
-        return new TxSignatures(commitments().params().channelId(), attempt.txid(), attempt.witnesses(),
-                SpliceTlvs.ofSharedSignature(ourSignature()));
+    Unsigned signatures() {
+        return new Unsigned.ToPeer(new TxSignatures(commitments().params().channelId(), attempt.txid(),
+                attempt.witnesses(), TlvStream.EMPTY), new SignerRequest.SignSplice(transaction(), parent()));
     }
 
     private FundingOutput parent() {
         return new FundingChain(state.funded()).root().output();
-    }
-
-    private Signature ourSignature() {
-        return context.signer().signSplice(transaction(), parent());
     }
 
     Decision received(TxSignatures message, Link link) {
@@ -125,17 +123,19 @@ record SpliceSigning(Normal state, SpliceAttempt attempt, Context context) {
                 .filter(shared -> Secp256k1.verify(transaction().sharedSighash(parent), shared, parent.remoteKey()))
                 .orElseThrow(() -> Violation.fail("tx_signatures has no valid shared_input_signature"));
         PeerWitnesses.check(transaction(), message.witnesses());
-        Bytes shared = UnsignedTransaction.encodeWitness(
-                FundingScript.witness(parent.localKey(), ourSignature(), parent.remoteKey(), theirs));
-        Bytes signed = transaction().signed(Map.of(Owner.SHARED, List.of(shared), Owner.LOCAL, attempt.witnesses(),
-                Owner.REMOTE, message.witnesses()));
+        return (attempt.isSigned() ? Decision.none(link) : sign(link)).and(Decision.of(link, new Effect.Sign(
+                new Unsigned.Splice(transaction(), parent, theirs, attempt.witnesses(), message.witnesses()))));
+    }
+
+    /** The signer has added our signature to the peer's. */
+    Decision completed(Bytes signed, Link link) {
         DecisionDraft draft = new DecisionDraft(link.at(new SpliceStep.Over()));
         draft.bind(new Event.SpliceCompleted(signed), new Effect.PublishTx(signed));
         feerateShortfall(signed).ifPresent(draft::effect);
         if (attempt.initiator()) {
             draft.effect(new Effect.Answer(new Effect.Outcome.FundingPublished(attempt.funding().outPoint())));
         }
-        return (attempt.isSigned() ? Decision.none(link) : sign(link)).and(draft.decision());
+        return draft.decision();
     }
 
     /**

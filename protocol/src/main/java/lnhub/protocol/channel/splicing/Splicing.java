@@ -22,6 +22,7 @@ import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.channel.opening.Announcing;
 import lnhub.protocol.channel.quiescence.Quiescing;
 import lnhub.protocol.interactivetx.NegotiationFailure;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.SpliceAck;
@@ -58,6 +59,13 @@ public record Splicing(Normal state, Context context) {
 
     private Optional<SpliceSigning> preparing(Bytes32 txid, Link link) {
         return SpliceSigning.of(state, context).filter(signing -> signing.awaitsPreparation(txid, link));
+    }
+
+    /** The splice has all its signatures. */
+    public Decision signed(Bytes splice, Link link) {
+        Decision completed = SpliceSigning.of(state, context).map(signing -> signing.completed(splice, link))
+                .orElse(Decision.none(link));
+        return completed.and(new Splicing((Normal) completed.appliedTo(state), context).resume(completed.link()));
     }
 
     public Decision pruned(long belowNumber, Link link) {

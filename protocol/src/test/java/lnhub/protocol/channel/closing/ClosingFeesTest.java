@@ -20,6 +20,7 @@ import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Pair;
 import lnhub.protocol.channel.kit.Records;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.limits.ChannelPolicy;
@@ -56,7 +57,7 @@ class ClosingFeesTest {
         ClosingSigned any = Records.with(proposal(), "feeSat", feeSat);
         Commitments commitments = end.commitments();
         ChannelParams params = commitments.params();
-        Signature signature = end.node.signer(end.ref).signClosing(
+        Signature signature = Signed.closing(end,
                 ClosingTransaction.build(commitments.funding().outPoint(), commitments.funding().capacitySat(),
                         commitments.funding().localKey(), commitments.funding().remoteKey(),
                         params.funder(), end.node.closeScript(end.ref),
@@ -148,7 +149,7 @@ class ClosingFeesTest {
         ClosingSigned any = pair.alice.sent(ClosingSigned.class).getLast();
         Commitments commitments = pair.bob.commitments();
         ChannelParams params = commitments.params();
-        Signature signature = pair.bob.node.signer(pair.bob.ref).signClosing(
+        Signature signature = Signed.closing(pair.bob,
                 ClosingTransaction.build(commitments.funding().outPoint(), commitments.funding().capacitySat(),
                         commitments.funding().localKey(), commitments.funding().remoteKey(), false,
                         pair.bob.node.closeScript(pair.bob.ref), pair.alice.node.closeScript(pair.alice.ref),

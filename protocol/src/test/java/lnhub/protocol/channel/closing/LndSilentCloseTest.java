@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.Map;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.UpdateAddHtlc;
@@ -35,7 +35,7 @@ class LndSilentCloseTest {
     /** Our bitcoind has its commitment in the mempool already. */
     @Test
     void noHtlcIsOfferedOnceTheFundingOutputIsSeenSpent() {
-        Bytes close = CommitmentTransactions.signedLocal(lnd.commitments(), lnd.node.signer(lnd.ref));
+        Bytes close = Signed.localCommitment(lnd.commitments(), lnd.node.signer(lnd.ref));
         hub.tell(new Command.OutputSpentUnconfirmed(pair.funding, close));
         pair.pay(hub, 1, 2_000_000);
         assertThat(hub.sent(UpdateAddHtlc.class)).isEmpty();

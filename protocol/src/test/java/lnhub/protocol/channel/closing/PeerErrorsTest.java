@@ -6,11 +6,11 @@ import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.ErrorMessage;
@@ -158,7 +158,7 @@ class PeerErrorsTest {
     void whoHasClosedAfterOurLossOfDataIsNotAskedToAgain() {
         pair.alice.tell(new Command.DeclareLost("a backup was restored"));
         pair.alice.tell(new Command.OutputSpentUnconfirmed(pair.funding,
-                CommitmentTransactions.signedLocal(pair.bob.commitments(), pair.bob.node.signer(pair.bob.ref))));
+                Signed.localCommitment(pair.bob.commitments(), pair.bob.node.signer(pair.bob.ref))));
         pair.disconnect();
         pair.alice.sent.clear();
         pair.connect();

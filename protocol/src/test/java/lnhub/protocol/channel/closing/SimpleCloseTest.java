@@ -24,6 +24,7 @@ import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.kit.TransactionCheck;
 import lnhub.protocol.claims.ChainTransaction;
@@ -132,7 +133,7 @@ class SimpleCloseTest {
                 Optional.of(aliceSat).filter(sat -> sat >= 0).map(sat -> new TransactionOutput(sat, script(alice))),
                 lockTime);
         return new ClosingComplete(bob.commitments().params().channelId(), script, script(alice), feeSat, lockTime,
-                ClosingOutputs.tlvs(Map.of(field, bob.node.signer(bob.ref).signClosing(closing))));
+                ClosingOutputs.tlvs(Map.of(field, Signed.closing(bob, closing))));
     }
 
     private ClosingComplete bobs(Bytes script, long feeSat, long lockTime) {
@@ -513,7 +514,7 @@ class SimpleCloseTest {
         for (int i = 0; i < 30; i++) {
             alice.receive(bobs(script(bob), 1_000 + 200 * i, 0));
         }
-        assertThat(alice.journal.size() - records).isEqualTo(10);
+        assertThat(alice.journal.size() - records).as("one before each signature, and one with it").isEqualTo(20);
         assertThat(alice.wantsDisconnect).isFalse();
         alice.node.height++;
         alice.receive(bobs(script(bob), 9_000, 0));
@@ -629,8 +630,8 @@ class SimpleCloseTest {
         ClosingTransaction theft = ClosingTransaction.simple(funding.outPoint(), funding.capacitySat(),
                 funding.localKey(), funding.remoteKey(), Optional.empty(),
                 Optional.of(new TransactionOutput(HALF_SAT + 1, OTHER_SCRIPT)), 0);
-        Bytes signed = theft.signed(alice.node.signer(alice.ref).signClosing(theft),
-                bob.node.signer(bob.ref).signClosing(theft));
+        Bytes signed = theft.signed(Signed.closing(alice, theft),
+                Signed.closing(bob, theft));
         alice.tell(new Command.OutputSpent(pair.funding, signed, TestNode.HEIGHT + 1, Bytes32.ZEROES));
         assertThat(alice.last(Effect.Alert.class).orElseThrow().text()).contains("none that we know");
     }

@@ -7,11 +7,11 @@ import java.util.Optional;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Onions;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.limits.ChannelPolicy;
@@ -170,7 +170,7 @@ class HeldPaymentWithoutAClaimTest {
 
     private Bytes payerCheats() {
         End payer = chained.bob.end;
-        Bytes revoked = CommitmentTransactions.signedLocal(payer.commitments(), payer.node.signer(payer.ref));
+        Bytes revoked = Signed.localCommitment(payer.commitments(), payer.node.signer(payer.ref));
         hold(1, 1_000_000_000);
         chained.pair.disconnect();
         chained.bob.mute = true;

@@ -122,7 +122,7 @@ class PendingClaimsTest {
     void theCommitmentsAreThoseThatEachSidePublishes() {
         Close close = new Close().payment().peerCloses().hubCloses();
 
-        CurrentCommitments shown = CurrentCommitments.of(close.state(), close.context().signer()).orElseThrow();
+        CurrentCommitments shown = CurrentCommitments.of(close.state(), close.context().keys()).orElseThrow();
         assertThat(shown.local().txid())
                 .isEqualTo(ChainTransaction.parse(close.state().transaction().orElseThrow()).txid());
         assertThat(shown.remote().txid()).isEqualTo(close.mempool().close(close.state()).orElseThrow().txid());

@@ -11,7 +11,6 @@ import java.util.Set;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.Relay;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.kit.ChainEnd;
 import lnhub.protocol.channel.kit.ChainedPair;
@@ -30,6 +29,7 @@ import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.onion.HopPayload;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.Interpreter;
 import lnhub.protocol.transactions.OutPoint;
@@ -120,7 +120,7 @@ class PreimageInAPinTest {
     /** @param shown in the witness of the coin that pays for it */
     private void pin(OutPoint output, long feeSat, Bytes32 shown) {
         End peer = chained.bob.end;
-        ChannelSigner signer = peer.node.signer(peer.ref);
+        LocalChannelSigner signer = peer.node.signer(peer.ref);
         List<Claim> claims = ChainClaims.of((OnChain) peer.state(), signer).orElseThrow().open().stream()
                 .filter(open -> open.outPoint().equals(output)).toList();
         Bytes script = Bytes.fromHex("0020" + Hashes.sha256(TAKES_ANYTHING.toArray()).toHex());

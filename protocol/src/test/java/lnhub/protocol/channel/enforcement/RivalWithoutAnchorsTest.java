@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.End;
@@ -14,6 +13,7 @@ import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Pair;
 import lnhub.protocol.channel.kit.Records;
 import lnhub.protocol.channel.kit.Rogue;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.kit.TestWallet;
@@ -71,7 +71,7 @@ class RivalWithoutAnchorsTest {
     }
 
     private Bytes commitmentOf(End end) {
-        return CommitmentTransactions.signedLocal(end.commitments(), end.node.signer(end.ref));
+        return Signed.localCommitment(end.commitments(), end.node.signer(end.ref));
     }
 
     @ParameterizedTest

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -19,7 +18,9 @@ import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.channel.kit.TestWallet;
 import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.sweep.SweepPromise;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentFormat;
@@ -198,9 +199,9 @@ class UnrelayedAfterAReorganisationTest {
 
     private static Bytes commitment(End peer, boolean highS) {
         Commitments commitments = peer.commitments();
-        ChannelSigner signer = peer.node.signer(peer.ref);
+        LocalChannelSigner signer = peer.node.signer(peer.ref);
         Commitment his = CommitmentTransactions.local(commitments, signer, commitments.localNumber(), View.LOCAL);
-        Signature low = signer.signLocalCommitment(his);
+        Signature low = Secp256k1.sign(his.sighash(), peer.node.keys(peer.ref).funding());
         BigInteger s = new BigInteger(low.toHex().substring(Signature.SIZE), 16);
         Signature high = Signature.fromHex(low.toHex().substring(0, Signature.SIZE) + ORDER.subtract(s).toString(16));
         return his.signedTransaction(highS ? high : low, commitments.funding().signature());

@@ -7,12 +7,12 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Offer;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes;
@@ -41,7 +41,7 @@ class OffersWithoutAnAnswerTest {
         Bytes onion = Onions.build(2, List.of(Onions.last(pair.bob.node, AMOUNT, EXPIRY, 2))).onion();
         hub.tell(new Command.OfferHtlc(new Offer(origin, 0, AMOUNT, Onions.hash(2), EXPIRY, onion)));
         hub.tell(new Command.OutputSpentUnconfirmed(pair.funding,
-                CommitmentTransactions.signedLocal(pair.bob.commitments(), pair.bob.node.signer(pair.bob.ref))));
+                Signed.localCommitment(pair.bob.commitments(), pair.bob.node.signer(pair.bob.ref))));
         for (int minute = 0; minute < 10; minute++) {
             hub.node.nowMs += 60_000;
             hub.tell(new Command.PayDebts());

@@ -10,13 +10,14 @@ import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Normal;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Pair;
 import lnhub.protocol.channel.kit.Records;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.CommitmentSigned;
@@ -82,8 +83,10 @@ class DanceTest {
         CommitmentSigned signed = signedByAlice();
         Decision decision = pair.bob.entity.decide(new Command.FromPeer(signed));
         assertThat(((Decision.Recorded) decision).events().getFirst()).isInstanceOf(Event.CommitmentReceived.class);
-        assertThat(decision.effects().getFirst()).isInstanceOf(Effect.SendBinding.class);
-        RevokeAndAck revoke = (RevokeAndAck) ((Effect.SendBinding) decision.effects().getFirst()).message();
+        assertThat(decision.effects().get(1))
+                .isEqualTo(new Effect.SignBinding(new Unsigned.Revocation(signed.channelId(), 0)));
+        pair.bob.receive(signed);
+        RevokeAndAck revoke = pair.bob.sent(RevokeAndAck.class).getLast();
         assertThat(revoke.perCommitmentSecret()).isEqualTo(pair.bob.node.signer(pair.bob.ref).commitmentSecret(0));
         assertThat(revoke.nextPerCommitmentPoint()).isEqualTo(pair.bob.node.signer(pair.bob.ref).commitmentPoint(2));
     }
@@ -251,7 +254,7 @@ class DanceTest {
         pair.pay(pair.alice, 1, 10_000_000);
         pair.alice.sign();
         pair.alice.tell(new Command.OutputSpentUnconfirmed(pair.funding,
-                CommitmentTransactions.signedLocal(pair.bob.commitments(), pair.bob.node.signer(pair.bob.ref))));
+                Signed.localCommitment(pair.bob.commitments(), pair.bob.node.signer(pair.bob.ref))));
         wait(pair.alice, 1_000);
         assertThat(pair.alice.wantsDisconnect).isFalse();
     }

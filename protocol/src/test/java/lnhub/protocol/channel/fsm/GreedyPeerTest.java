@@ -6,7 +6,6 @@ import java.util.List;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Normal;
-import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Tally;
@@ -16,6 +15,7 @@ import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Pair;
 import lnhub.protocol.channel.kit.Records;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.limits.ChannelPolicy;
@@ -214,7 +214,7 @@ class GreedyPeerTest {
         Commitments funder = pair.alice.commitments();
         for (int i = 1; i <= 100; i++) {
             Update.Fee fee = new Update.Fee(1_000 + i);
-            CommitmentSigned signed = CommitmentTransactions.sign(funder.proposing(List.of(fee), List.of()),
+            CommitmentSigned signed = Signed.commitment(funder.proposing(List.of(fee), List.of()),
                     pair.alice.node.signer(pair.alice.ref), View.REMOTE_NEXT);
             pair.bob.receive(fee.toMessage(funder.params().channelId()));
             pair.bob.receive(signed);

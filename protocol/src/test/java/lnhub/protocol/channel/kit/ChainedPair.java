@@ -9,7 +9,6 @@ import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.enforcement.ChainClaims;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.AnchorClaim;
@@ -19,6 +18,7 @@ import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.TestChain;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
@@ -223,7 +223,7 @@ public final class ChainedPair {
     /** A transaction with which somebody takes these outputs alone, for a fee from a coin of {@code coinSat}. */
     public Bytes rival(ChainEnd taker, List<OutPoint> outputs, long coinSat, long feeSat) {
         TestNode node = taker.end.node;
-        ChannelSigner signer = node.signer(taker.end.ref);
+        LocalChannelSigner signer = node.signer(taker.end.ref);
         List<Claim> claims = ChainClaims.of((OnChain) taker.end.state(), signer).orElseThrow().open().stream()
                 .filter(open -> outputs.contains(open.outPoint())).toList();
         OutPoint coin = ledger.pay(node.coinScript(), coinSat, 1).getFirst();

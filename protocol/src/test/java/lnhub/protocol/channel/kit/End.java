@@ -17,7 +17,6 @@ import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
@@ -88,8 +87,9 @@ public final class End {
         if (!entity.commit(decision)) {
             throw new IllegalStateException("fenced");
         }
-        decision.effects().forEach(this::run);
-        return decision;
+        Decision signed = entity.sign(decision);
+        signed.effects().forEach(this::run);
+        return signed;
     }
 
     private void run(Effect effect) {
@@ -156,7 +156,7 @@ public final class End {
         Link link = entity.link;
         if (link.proposed().stream().anyMatch(unchecked::contains) && !commitments().remote().awaitingRevocation()
                 && CrossedUpdates.areHtlcsTooMuch(commitments(), link.proposed())) {
-            send(CommitmentTransactions.sign(commitments().proposing(link.proposed(), List.of()), node.signer(ref),
+            send(Signed.commitment(commitments().proposing(link.proposed(), List.of()), node.signer(ref),
                     View.REMOTE_NEXT));
             entity.commit(Decision.recorded(link.signed(), new Event.CommitmentSent(link.proposed(), Map.of())));
         } else {

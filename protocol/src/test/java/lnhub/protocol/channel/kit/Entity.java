@@ -1,15 +1,23 @@
 package lnhub.protocol.channel.kit;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Decision;
+import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Link;
+import lnhub.protocol.channel.driver.Signing;
 import lnhub.protocol.channel.fsm.Channel;
 import lnhub.protocol.channel.simulation.Fault;
+import lnhub.protocol.signer.LocalNodeSigner;
+import lnhub.protocol.signer.SignerAnswer;
 import lnhub.protocol.units.ChannelRef;
 
-/** One incarnation of a channel, as the actor drives it: decide, persist, and only then run the effects. */
+/** One incarnation of a channel, for tests of its decisions: decide, persist, sign, and only then run the effects. */
 public final class Entity {
     public final Journal journal;
     private final Fault fault;
@@ -19,6 +27,7 @@ public final class Entity {
 
     Entity(Journal journal) {
         this(journal, Fault.NONE);
+        journal.signer().answer(Signing.requests(Signing.afterRecovery(state)));
     }
 
     public Entity(Journal journal, Fault fault) {
@@ -26,9 +35,6 @@ public final class Entity {
         this.fault = fault;
         this.state = fault.applied(journal.recover());
         this.sequence = journal.size();
-        if (fault == Fault.TRUSTED_DATABASE) {
-            this.link = Link.DOWN.connected(Link.Phase.UP, TestNode.FEATURES).disconnected();
-        }
     }
 
     public ChannelRef ref() {
@@ -41,22 +47,42 @@ public final class Entity {
     }
 
     public Decision decide(Command command) {
-        Decision decision = Channel.decide(state, command, link, journal.node.context(journal.ref));
-        return fault.decided(state, command, decision);
+        return Channel.decide(state, command, link, journal.node.context(journal.ref));
     }
 
     /** @return false when the journal has gone on without this incarnation: nothing of the decision may happen */
     public boolean commit(Decision decision) {
-        if (decision instanceof Decision.Recorded recorded) {
-            Event.Recorded record = new Event.Recorded(recorded.events());
-            boolean unseen = fault == Fault.DELETED_FENCE && journal.isInSnapshot(sequence);
-            if (!unseen && !journal.append(fault == Fault.NO_FENCE ? journal.size() : sequence, record)) {
-                return false;
-            }
-            sequence++;
-            state = fault.applied(state.apply(record));
+        if (decision instanceof Decision.Recorded && !append(new Event.Recorded(decision.events()))) {
+            return false;
         }
         link = decision.link();
         return true;
+    }
+
+    public boolean append(Event.Recorded record) {
+        boolean unseen = fault == Fault.DELETED_FENCE && journal.isInSnapshot(sequence);
+        if (!unseen && !journal.append(fault == Fault.NO_FENCE ? journal.size() : sequence, record)) {
+            return false;
+        }
+        sequence++;
+        state = fault.applied(state.apply(record));
+        return true;
+    }
+
+    /** @return a committed decision with its signatures, and with what they have led to, which is committed too */
+    Decision sign(Decision committed) {
+        List<Event> events = new ArrayList<>(committed.events());
+        List<? extends Effect> effects = committed.effects();
+        while (!Signing.requests(effects).isEmpty()) {
+            List<SignerAnswer> answers = journal.signer().answer(Signing.requests(effects));
+            effects = Signing.signed(effects, answers, new LocalNodeSigner(journal.node.key), (asked, signed) -> {
+                Decision next = Channel.signed(state, asked, signed, link, journal.node.context(journal.ref));
+                assertThat(commit(next)).as("the signed transaction is stored").isTrue();
+                events.addAll(next.events());
+                return next.effects();
+            });
+        }
+        return events.isEmpty() ? new Decision.Unrecorded(link, effects.stream().map(Effect.Unbinding.class::cast)
+                .toList()) : new Decision.Recorded(link, events, List.copyOf(effects));
     }
 }

@@ -13,6 +13,7 @@ import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ErrorMessage;
@@ -64,8 +65,11 @@ public final class Expect {
         assertThat(first).isInstanceOf(Event.ForceCloseStarted.class);
         List<Effect.PublishTx> published = decision.effects().stream().filter(Effect.PublishTx.class::isInstance)
                 .map(Effect.PublishTx.class::cast).toList();
-        assertThat(published).containsExactly(
-                new Effect.PublishTx(((Event.ForceCloseStarted) first).transaction()));
+        assertThat(published).singleElement().satisfies(publish -> {
+            assertThat(ChainTransaction.parse(publish.transaction()).unsigned().encode())
+                    .isEqualTo(((Event.ForceCloseStarted) first).transaction());
+            assertThat(decision.events()).contains(new Event.ClosingAgreed(publish.transaction()));
+        });
         assertThat(end.state()).isInstanceOf(OnChain.class);
         assertThat(end.journal.replay()).isEqualTo(end.state());
         TransactionCheck.spendsFunding(published.getFirst().transaction(), ((Live) end.state()).funded().funding());

@@ -149,7 +149,7 @@ public final class ForeignClose {
 
     private ClosingSigned signed(long feeSat, Optional<FeeRange> range) {
         return new ClosingSigned(other.commitments().params().channelId(), feeSat,
-                other.node.signer(other.ref).signClosing(closing(feeSat)),
+                Signed.closing(other, closing(feeSat)),
                 range.map(ChannelTlvs::ofFeeRange).orElse(TlvStream.EMPTY));
     }
 

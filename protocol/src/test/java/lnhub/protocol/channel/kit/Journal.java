@@ -25,6 +25,8 @@ public final class Journal {
     /** How many records are in the snapshot. */
     private int inSnapshot;
 
+    private StrictSigner signer = new StrictSigner(this);
+
     public Journal(ChannelRef ref, TestNode node) {
         this.ref = ref;
         this.node = node;
@@ -57,6 +59,12 @@ public final class Journal {
             inSnapshot = 0;
         }
         durable = replay();
+        // A signer with a memory would refuse the channel from here on: these tests are about the channel's own guards.
+        signer = new StrictSigner(this);
+    }
+
+    public StrictSigner signer() {
+        return signer;
     }
 
     /** Whether nobody reads this number any more. */

@@ -62,7 +62,7 @@ public final class Rogue {
             long number = commitments.localNumber();
             captured = commitments;
             kept.computeIfAbsent(number, n -> new Kept(n,
-                    CommitmentTransactions.signedLocal(commitments, node.signer(ref)),
+                    Signed.localCommitment(commitments, node.signer(ref)),
                     CommitmentTransactions.local(commitments, node.signer(ref), n, View.LOCAL),
                     commitments.funding().htlcSignatures()));
         }

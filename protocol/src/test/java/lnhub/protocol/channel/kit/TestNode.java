@@ -8,13 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.HtlcRoom;
 import lnhub.protocol.channel.Relay;
-import lnhub.protocol.channel.commitment.ChannelSigner;
-import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.FullBlocks;
 import lnhub.protocol.crypto.Hashes;
@@ -22,17 +19,16 @@ import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.RememberingCurve;
-import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.OnionPeeler;
 import lnhub.protocol.onion.PeelResult;
 import lnhub.protocol.onion.RouteBlinding;
-import lnhub.protocol.signer.LocalNodeSigner;
+import lnhub.protocol.signer.ChannelPublicKeys;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.Features;
 
 /** A node of the kit: keys from a number, a height, fees, a relay. What a channel sees of it is a {@link Context}. */
@@ -93,8 +89,8 @@ public final class TestNode {
     public LongSupplier admittedWeight = () -> 0;
     int cltvExpiryDelta = Context.USUAL_CLTV_EXPIRY_DELTA;
     public HtlcRoom room = HtlcRoom.AMPLE;
-    /** What its channels make of their keys. */
-    public UnaryOperator<ChannelSigner> signing = UnaryOperator.identity();
+    /** For all its channels, in place of those of its seed. */
+    public Optional<ChannelKeys> otherKeys = Optional.empty();
     public long nowMs = 1_700_000_000_000L;
 
     private record Seen(ChannelRef incoming, long htlcId) {
@@ -119,11 +115,13 @@ public final class TestNode {
     }
 
     public LocalChannelSigner signer(ChannelRef ref) {
-        return SIGNERS.computeIfAbsent(ref, r -> new LocalChannelSigner(keys(r)));
+        return otherKeys.map(LocalChannelSigner::new)
+                .orElseGet(() -> SIGNERS.computeIfAbsent(ref, r -> new LocalChannelSigner(keys(r))));
     }
 
     public ChannelKeys keys(ChannelRef ref) {
-        return ChannelKeys.derive(seed, ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE));
+        return otherKeys.orElseGet(
+                () -> ChannelKeys.derive(seed, ref.value().toBytes().slice(0, ChannelKeys.PATH_SIZE)));
     }
 
     /** P2WPKH of the wallet's key when that gets its change, else of some hash. */
@@ -149,8 +147,12 @@ public final class TestNode {
     public Context.Capabilities capabilities = new Context.Capabilities(true, true);
 
     public Context context(ChannelRef ref) {
+        return context(ref, signer(ref));
+    }
+
+    public Context context(ChannelRef ref, ChannelPublicKeys keys) {
         return new Context(id, height, height + silentBlocks, followedSince, nowMs, nowMs, feeratePerKw, new Fees(),
-                CHAIN, policy, signing.apply(signer(ref)), new Key(), relay,
+                CHAIN, policy, keys, new Key(), relay,
                 walletIsSilent ? Optional.empty() : walletScript.or(() -> Optional.of(closeScript(ref))),
                 cltvExpiryDelta, room, capabilities);
     }
@@ -214,11 +216,6 @@ public final class TestNode {
         @Override
         public Optional<RouteBlinding.Unblinded> unblind(PublicKey pathKey, Bytes encrypted) {
             return RouteBlinding.unblind(key, pathKey, encrypted);
-        }
-
-        @Override
-        public Signature signChannelAnnouncement(ChannelAnnouncement announcement) {
-            return new LocalNodeSigner(key).signChannelAnnouncement(announcement);
         }
     }
 

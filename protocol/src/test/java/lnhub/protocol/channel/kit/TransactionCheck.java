@@ -3,15 +3,14 @@ package lnhub.protocol.channel.kit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
-import lnhub.protocol.channel.commitment.LocalChannelSigner;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.HtlcTransaction;
@@ -40,10 +39,10 @@ public final class TransactionCheck {
      */
     public static void current(Commitments commitments, ChannelKeys keys, Function<Bytes32,
             Optional<Bytes32>> preimages) {
-        ChannelSigner signer = new LocalChannelSigner(keys);
+        LocalChannelSigner signer = new LocalChannelSigner(keys);
         long number = commitments.localNumber();
         Commitment commitment = CommitmentTransactions.local(commitments, signer, number, View.LOCAL);
-        spendsFunding(CommitmentTransactions.signedLocal(commitments, signer), commitments.funding());
+        spendsFunding(Signed.localCommitment(commitments, signer), commitments.funding());
         List<HtlcTransaction> htlcs = commitment.htlcTransactions();
         PrivateKey key = KeyDerivation.derivePrivateKey(keys.htlcBase(), commitment.perCommitmentPoint());
         List<Signature> ours = htlcs.stream().map(htlc -> Secp256k1.sign(htlc.holderSighash(), key)).toList();

@@ -6,13 +6,13 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.Unfunded;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.CommitmentSigned;
@@ -61,7 +61,7 @@ class CommitmentWithoutOutputsTest {
         }
         pair.alice.propose(new Update.Fee(pair.bob.commitments().feeratePerKw()));
         pair.alice.wire.forEach(update -> pair.bob.receive(End.decode(update)));
-        pair.bob.receive(CommitmentTransactions.sign(
+        pair.bob.receive(Signed.commitment(
                 pair.alice.commitments().proposing(pair.alice.entity.link.proposed(), List.of()),
                 pair.alice.node.signer(pair.alice.ref), View.REMOTE_NEXT));
         pair.bob.tell(new Command.Settle(0, new Settlement.Rejected(Relay.BUSY.encode()), Optional.empty()));

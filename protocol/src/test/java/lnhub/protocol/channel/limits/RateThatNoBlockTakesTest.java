@@ -13,7 +13,6 @@ import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.Relay;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -25,6 +24,7 @@ import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Pair;
 import lnhub.protocol.channel.kit.Records;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.kit.TestWallet;
@@ -166,7 +166,7 @@ class RateThatNoBlockTakesTest {
         End bob = pair.bob;
         Link link = bob.entity.link;
         deliverAll(bob);
-        pair.alice.receive(CommitmentTransactions.sign(bob.commitments().proposing(link.proposed(), List.of()),
+        pair.alice.receive(Signed.commitment(bob.commitments().proposing(link.proposed(), List.of()),
                 bob.node.signer(bob.ref), View.REMOTE_NEXT));
         bob.entity.commit(Decision.recorded(link.signed(), new Event.CommitmentSent(link.proposed(), Map.of())));
     }

@@ -3,10 +3,10 @@ package lnhub.protocol.channel.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import lnhub.protocol.channel.Normal;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.kit.Pair;
 import lnhub.protocol.channel.kit.Records;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.TransactionOutput;
@@ -43,7 +43,7 @@ class RevokedFeeTest {
     void aRevokedCommitmentLeavesWhatIsOursToThePenalty() {
         pair.checksTransactions = false;
         changeFeerate(pair, 8_800_000);
-        Bytes dear = CommitmentTransactions.signedLocal(
+        Bytes dear = Signed.localCommitment(
                 pair.alice.commitments(), pair.alice.node.signer(pair.alice.ref));
         changeFeerate(pair, 1_000);
         pair.pay(pair.alice, 1, 9_000_000_000L);
@@ -65,7 +65,7 @@ class RevokedFeeTest {
         full.exchange();
         assertThat(full.bob.commitments().offered().size()).isEqualTo(60);
         changeFeerate(full, 440_000);
-        long leftSat = outputsSat(CommitmentTransactions.signedLocal(
+        long leftSat = outputsSat(Signed.localCommitment(
                 full.alice.commitments(), full.alice.node.signer(full.alice.ref)));
         assertThat(CAPACITY_SAT - leftSat).as("what its miner gets").isLessThanOrEqualTo(500_000);
     }
@@ -101,7 +101,7 @@ class RevokedFeeTest {
         both.alice.sign();
         long leftSat = CAPACITY_SAT;
         while (both.step()) {
-            leftSat = Math.min(leftSat, outputsSat(CommitmentTransactions.signedLocal(
+            leftSat = Math.min(leftSat, outputsSat(Signed.localCommitment(
                     both.alice.commitments(), both.alice.node.signer(both.alice.ref))));
         }
         return leftSat;
@@ -169,7 +169,7 @@ class RevokedFeeTest {
             payMany();
             pair.exchange();
         }
-        Bytes dear = CommitmentTransactions.signedLocal(
+        Bytes dear = Signed.localCommitment(
                 pair.alice.commitments(), pair.alice.node.signer(pair.alice.ref));
         assertThat(CAPACITY_SAT - outputsSat(dear)).as("what no penalty gets back").isLessThanOrEqualTo(500_000);
     }

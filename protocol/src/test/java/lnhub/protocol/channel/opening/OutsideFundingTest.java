@@ -20,6 +20,7 @@ import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.enforcement.OnChainBalances;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.TransactionCheck;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.FundingScript;
@@ -160,16 +161,18 @@ class OutsideFundingTest {
     }
 
     @Test
-    void oneThatWasAbandonedSaysItsCommitmentAgainWhenItIsRestored() {
+    void oneThatWasAbandonedPublishesItsCommitmentOnceItIsRestored() {
         agree();
         Commitments first = alice.commitments();
         alice.tell(new Command.CaughtUp(alice.node.height));
         alice.tell(new Command.FundingWithdrawn(Closed.GIVEN_UP));
-        String said = alice.last(Effect.Alert.class).orElseThrow().toString();
+        assertThat(alice.effects(Effect.PublishTx.class)).isEmpty();
         alice.crash();
         alice.tell(new Command.Restore(first.params(), first.funding().output(), Optional.empty(), 1));
-        assertThat(alice.last(Effect.Alert.class).orElseThrow().toString()).contains("it is restored")
-                .endsWith(said.substring(said.lastIndexOf(" publish ")));
+        alice.crash();
+        alice.tell(new Command.PayDebts());
+        TransactionCheck.spendsFunding(alice.last(Effect.PublishAgain.class).orElseThrow().transaction(),
+                first.funding());
     }
 
     /** A channel that is being closed hears its peer before the search: that it is connected says nothing then. */
@@ -226,9 +229,8 @@ class OutsideFundingTest {
         Command.Restore backup = new Command.Restore(alice.commitments().params(),
                 alice.commitments().funding().output(), Optional.empty(), alice.node.height);
         alice.tell(new Command.FundingWithdrawn("the operator has given it up"));
-        String told = alice.last(Effect.Alert.class).orElseThrow().text();
         alice.tell(backup);
-        assertThat(claimedSat(Bytes.fromHex(told.substring(told.lastIndexOf(' ') + 1))))
+        assertThat(claimedSat(alice.last(Effect.PublishTx.class).orElseThrow().transaction()))
                 .isGreaterThan(Pair.CAPACITY_SAT * 9 / 10);
     }
 

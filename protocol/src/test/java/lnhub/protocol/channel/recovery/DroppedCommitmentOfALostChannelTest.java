@@ -6,13 +6,13 @@ import java.util.List;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.kit.ChainEnd;
 import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Journal;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
@@ -86,7 +86,7 @@ class DroppedCommitmentOfALostChannelTest {
     }
 
     private static Bytes commitmentOf(End end) {
-        return CommitmentTransactions.signedLocal(end.commitments(), end.node.signer(end.ref));
+        return Signed.localCommitment(end.commitments(), end.node.signer(end.ref));
     }
 
     private void seeItDropped(Bytes commitment) {

@@ -14,11 +14,11 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.units.Bytes;
@@ -158,6 +158,7 @@ class ImportedChannelTest {
         }
         hub.crash();
         hub.entity.commit(Decision.recorded(Link.DOWN, new Event.Imported(commitments, Optional.empty(), 0)));
+        hub.crash();
         hub.effects.clear();
         hub.sent.clear();
     }
@@ -168,6 +169,6 @@ class ImportedChannelTest {
     }
 
     private static Bytes commitmentOf(End end) {
-        return CommitmentTransactions.signedLocal(end.commitments(), end.node.signer(end.ref));
+        return Signed.localCommitment(end.commitments(), end.node.signer(end.ref));
     }
 }

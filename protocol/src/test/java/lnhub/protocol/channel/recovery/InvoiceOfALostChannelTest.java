@@ -6,9 +6,9 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.DataLost;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.FundingSpend;
@@ -28,7 +28,7 @@ class InvoiceOfALostChannelTest {
     @Test
     void whatHasAnOutputInThePayersCommitmentIsAskedForAndClaimed() {
         heldAndLost();
-        Bytes theirs = CommitmentTransactions.signedLocal(pair.alice.commitments(),
+        Bytes theirs = Signed.localCommitment(pair.alice.commitments(),
                 pair.alice.node.signer(pair.alice.ref));
         pair.bob.tell(new Command.OutputSpent(pair.funding, theirs, TestNode.HEIGHT, Onions.hash(9)));
         assertThat(((OnChain) pair.bob.state()).spend().orElseThrow()).isInstanceOf(FundingSpend.Peers.class);

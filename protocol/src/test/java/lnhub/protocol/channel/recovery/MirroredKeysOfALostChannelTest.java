@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import lnhub.protocol.channel.Command;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.kit.ChainEnd;
 import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.End;
@@ -12,17 +11,8 @@ import lnhub.protocol.channel.kit.Journal;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.kit.TestWallet;
-import lnhub.protocol.claims.ClaimTransaction;
-import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.crypto.Signature;
-import lnhub.protocol.interactivetx.SharedTransaction;
-import lnhub.protocol.transactions.Basepoints;
-import lnhub.protocol.transactions.ClosingTransaction;
-import lnhub.protocol.transactions.Commitment;
+import lnhub.protocol.transactions.ChannelKeys;
 import lnhub.protocol.transactions.CommitmentFormat;
-import lnhub.protocol.transactions.FundingOutput;
-import lnhub.protocol.units.Bytes32;
-import lnhub.protocol.wire.ChannelAnnouncement;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,7 +24,10 @@ class MirroredKeysOfALostChannelTest {
 
     private final SimLedger ledger = new SimLedger(1_000);
     private final ChainedPair chained = ChainedPair.open(ledger, TestWallet.AMPLE, TestNode.shortDelay(), pair -> {
-        pair.bob.node.signing = own -> new Mirror(own, pair.alice.node.signer(pair.alice.ref));
+        ChannelKeys own = pair.bob.node.keys(pair.bob.ref);
+        ChannelKeys hers = pair.alice.node.keys(pair.alice.ref);
+        pair.bob.node.otherKeys = Optional.of(new ChannelKeys(own.funding(), hers.revocationBase(), hers.paymentBase(),
+                hers.delayedBase(), own.htlcBase(), hers.commitmentSeed()));
         pair.opened(CommitmentFormat.ANCHORS, ChainedPair.CAPACITY_SAT, BOB_SAT * 1000);
     });
 
@@ -56,60 +49,5 @@ class MirroredKeysOfALostChannelTest {
 
         assertThat(chained.gainedSat(chained.alice)).as("what she has got when she forgets the channel")
                 .isGreaterThan(ChainedPair.CAPACITY_SAT * 99 / 100);
-    }
-
-    /** He has none of her secrets, and repeats only what she has said before. */
-    private record Mirror(ChannelSigner own, ChannelSigner hers) implements ChannelSigner {
-        @Override
-        public Basepoints basepoints() {
-            Basepoints heard = hers.basepoints();
-            return new Basepoints(heard.revocation(), heard.payment(),
-                    heard.delayedPayment(), own.basepoints().htlc());
-        }
-
-        @Override
-        public PublicKey commitmentPoint(long number) {
-            return (number == 1 ? hers : own).commitmentPoint(number);
-        }
-
-        @Override
-        public Bytes32 commitmentSecret(long number) {
-            return own.commitmentSecret(number);
-        }
-
-        @Override
-        public PublicKey fundingKey() {
-            return own.fundingKey();
-        }
-
-        @Override
-        public CommitmentSignatures signRemoteCommitment(Commitment commitment) {
-            return own.signRemoteCommitment(commitment);
-        }
-
-        @Override
-        public Signature signLocalCommitment(Commitment commitment) {
-            return own.signLocalCommitment(commitment);
-        }
-
-        @Override
-        public Signature signSplice(SharedTransaction splice, FundingOutput funding) {
-            return own.signSplice(splice, funding);
-        }
-
-        @Override
-        public Signature signClosing(ClosingTransaction closing) {
-            return own.signClosing(closing);
-        }
-
-        @Override
-        public Signature signAnnouncement(ChannelAnnouncement announcement) {
-            return own.signAnnouncement(announcement);
-        }
-
-        @Override
-        public Signature signClaim(ClaimTransaction transaction, int input) {
-            return own.signClaim(transaction, input);
-        }
     }
 }

@@ -10,11 +10,11 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.DataLost;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.units.Bytes;
@@ -101,7 +101,7 @@ class RefusalOfALostChoiceTest {
             in.disconnect();
         }
         assertThat(in.bob.state() instanceof DataLost).isEqualTo(lacksRevocation);
-        Bytes theirs = CommitmentTransactions.signedLocal(in.alice.commitments(), in.alice.node.signer(in.alice.ref));
+        Bytes theirs = Signed.localCommitment(in.alice.commitments(), in.alice.node.signer(in.alice.ref));
         in.bob.tell(new Command.OutputSpent(in.funding, theirs, TestNode.HEIGHT, Onions.hash(9)));
 
         in.bob.node.height = (int) EXPIRY - blocksLeft;

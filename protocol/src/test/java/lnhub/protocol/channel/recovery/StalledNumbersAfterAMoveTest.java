@@ -11,13 +11,13 @@ import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Journal;
 import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.ChannelReestablish;
@@ -181,7 +181,7 @@ class StalledNumbersAfterAMoveTest {
 
     private Command proofOfOurLoss(String proof) {
         pair.bob.tell(new Command.Connected(TestNode.FEATURES));
-        Bytes later = CommitmentTransactions.signedLocal(pair.bob.commitments(), pair.bob.node.signer(pair.bob.ref));
+        Bytes later = Signed.localCommitment(pair.bob.commitments(), pair.bob.node.signer(pair.bob.ref));
         return switch (proof) {
             case "numbers" -> new Command.FromPeer(pair.bob.sent(ChannelReestablish.class).getLast());
             case "mempool" -> new Command.OutputSpentUnconfirmed(pair.funding, later);

@@ -12,12 +12,12 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.RevokedQueue;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.kit.ChainEnd;
 import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.Onions;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.kit.TestWallet;
@@ -131,7 +131,7 @@ class OnChainTest {
     @Test
     void aCommitmentOfThePeersThatIsStuckDoesNotHoldUpOurs() {
         ChainedPair chained = open(CommitmentFormat.ANCHORS);
-        Bytes theirs = CommitmentTransactions.signedLocal(chained.bob.end.commitments(),
+        Bytes theirs = Signed.localCommitment(chained.bob.end.commitments(),
                 chained.pair.bob.node.signer(chained.pair.bob.ref));
         byte[] invalid = theirs.toArray();
         invalid[invalid.length - 100] ^= 1;

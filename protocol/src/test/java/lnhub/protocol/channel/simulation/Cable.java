@@ -18,6 +18,8 @@ final class Cable {
     /** Incarnations that hold an end of this connection although another process has taken their channels over. */
     final Map<ChannelRef, Entity> late = new HashMap<>();
     boolean up;
+    /** Of the latest connection, from 1. */
+    int number;
 
     Cable(SimNode a, SimNode b, List<Topology.Edge> edges) {
         this.a = a;

@@ -7,11 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
@@ -73,6 +76,7 @@ public class ChainSimulation extends Simulation {
     private final ChainQuiescence end;
     private final Troubles troubles;
     private final FeeLimits limits;
+    private final Command raise = new Command.ChangeFeerate(ChannelPolicy.DEFAULT.maxFeeratePerKw());
     private int blocks;
     /** Whether an adversary speaks to nobody any more. */
     boolean silenced;
@@ -277,10 +281,7 @@ public class ChainSimulation extends Simulation {
                 && open.funded().params().funder() && open.funded().params().format().htlcPaysFee()
                 && open.funded().commitments().localMsat() > RICH_MSAT) {
             schedule.trace(() -> villain + " raises the fee rate of " + entity.ref());
-            Update fee = new Update.Fee(villain.keys.policy.maxFeeratePerKw());
-            entity.link = entity.link.proposing(fee);
-            perform(villain, entity, new Effect.Send(fee.toMessage(open.funded().params().channelId())), true);
-            villain.mail.add(new SimNode.Mail.ToChannel(entity.ref(), new Command.Sign()));
+            handle(villain, entity, raise);
         }
     }
 
@@ -303,28 +304,46 @@ public class ChainSimulation extends Simulation {
     @Override
     void handle(SimNode node, Entity entity, Command command) {
         if (!isGone(node)) {
-            node.keys.followedSince = followedSince.getOrDefault(entity.ref(), TestNode.HEIGHT);
-            node.keys.mempoolMinimum = chainFault.minimum(entity.state, troubles.minimumPerKw);
             entity.state = chainFault.believed(entity.state, command);
             troubles.told(entity.ref(), command);
+            chainFault.heard(command, node.edges.get(entity.ref()).funding(entity))
+                    .ifPresent(heard -> super.handle(node, entity, heard));
+        }
+    }
+
+    @Override
+    void work(SimNode node, Entity entity, Runnable first) {
+        if (!isGone(node)) {
+            node.keys.followedSince = followedSince.getOrDefault(entity.ref(), TestNode.HEIGHT);
+            node.keys.mempoolMinimum = chainFault.minimum(entity.state, troubles.minimumPerKw);
             int tip = node.keys.height;
             // A process that lags does not know that it does.
             node.keys.height = weather == Weather.LAGGING ? Math.min(tip, chain.heard(entity.ref())) : tip;
-            chainFault.heard(command, node.edges.get(entity.ref()).funding(entity))
-                    .ifPresent(heard -> super.handle(node, entity, heard));
+            super.work(node, entity, first);
             node.keys.height = tip;
         }
     }
 
     @Override
-    Decision decided(Decision decision) {
-        if (!(decision instanceof Decision.Recorded recorded)) {
-            return decision;
+    Decision decide(Entity entity, ChannelState state, Command command, Link link, Context context) {
+        if (command != raise || !(state instanceof Normal open) || !link.isUp()) {
+            return super.decide(entity, state, command, link, context);
         }
-        List<Event> events = chainFault.recorded(recorded.events());
-        return events.isEmpty() ? new Decision.Unrecorded(recorded.link(), recorded.effects().stream()
-                .filter(Effect.Unbinding.class::isInstance).map(Effect.Unbinding.class::cast).toList())
-                : new Decision.Recorded(recorded.link(), events, recorded.effects());
+        Update fee = new Update.Fee(villain.keys.policy.maxFeeratePerKw());
+        return Decision.of(link.proposing(fee), new Effect.Send(fee.toMessage(open.funded().params().channelId())),
+                new Effect.RequestSign(0, 0));
+    }
+
+    @Override
+    boolean commit(SimNode node, Entity entity, Event.Recorded record) {
+        List<Event> events = chainFault.recorded(record.events());
+        return events.isEmpty() || super.commit(node, entity, new Event.Recorded(events));
+    }
+
+    /** Its first tick asks the chain. */
+    @Override
+    void catchUp(SimNode node, ChannelRef ref) {
+        node.mail.add(new SimNode.Mail.ToChannel(ref, new Command.PayDebts()));
     }
 
     @Override
@@ -356,7 +375,7 @@ public class ChainSimulation extends Simulation {
     }
 
     @Override
-    void perform(SimNode node, Entity entity, Effect effect, boolean connected) {
+    void perform(SimNode node, Entity entity, Effect effect) {
         if (effect instanceof Effect.SendBinding send && send.message() instanceof ClosingSigned proposal) {
             limits.check(entity, proposal);
         }
@@ -366,7 +385,7 @@ public class ChainSimulation extends Simulation {
             silence();
             return;
         }
-        super.perform(node, entity, effect, connected);
+        super.perform(node, entity, effect);
     }
 
     @Override

@@ -5,19 +5,23 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Debts;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Relay;
+import lnhub.protocol.channel.StateTrust;
 import lnhub.protocol.channel.commitment.Settlement;
+import lnhub.protocol.channel.kit.Records;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.Message;
-import lnhub.protocol.wire.RevokeAndAck;
 import lnhub.protocol.wire.UpdateFailHtlc;
 import lnhub.protocol.wire.UpdateFailMalformedHtlc;
 import lnhub.protocol.wire.UpdateMessage;
@@ -100,7 +104,12 @@ public enum Fault {
         }
     },
     /** What was recovered is taken for the latest state, whatever the database has lost. */
-    TRUSTED_DATABASE,
+    TRUSTED_DATABASE {
+        @Override
+        Link believed(Link link) {
+            return link.with(Records.with(link.acks(), "trust", StateTrust.SIGNED));
+        }
+    },
     /** After a reconnection revoke_and_ack and commitment_signed are sent in the other order. */
     SWAPPED_RESEND {
         @Override
@@ -136,6 +145,10 @@ public enum Fault {
         return state;
     }
 
+    Link believed(Link link) {
+        return link;
+    }
+
     private static ChannelState withDebts(Live live, Debts debts) {
         return live.with(live.funded().with(debts));
     }
@@ -148,6 +161,7 @@ public enum Fault {
         return switch (effect) {
             case Effect.Send send -> send.message();
             case Effect.SendBinding send -> send.message();
+            case Effect.Sign(Unsigned.ToPeer unsigned) -> unsigned.blank();
             default -> null;
         };
     }
@@ -163,7 +177,9 @@ public enum Fault {
 
     /** The updates stay before their commitment_signed. */
     private static Decision swapped(Decision decision) {
-        int revoke = indexOf(decision, RevokeAndAck.class);
+        int revoke = IntStream.range(0, decision.effects().size())
+                .filter(i -> decision.effects().get(i) instanceof Effect.Sign(Unsigned.Revocation _)).findFirst()
+                .orElse(-1);
         int commit = indexOf(decision, CommitmentSigned.class);
         if (revoke < 0 || commit < 0) {
             return decision;

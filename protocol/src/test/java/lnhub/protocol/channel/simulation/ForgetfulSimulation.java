@@ -9,9 +9,9 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.kit.Entity;
 import lnhub.protocol.channel.kit.Journal;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 
@@ -102,7 +102,7 @@ final class ForgetfulSimulation extends ChainSimulation {
     void outside(SimNode node, Entity entity, Effect effect) {
         if (node == forgetful && entity.state instanceof OnChain ended
                 && ended.funded().commitments().localNumber() < latest.getOrDefault(entity.ref(), 0L)) {
-            Bytes revoked = CommitmentTransactions.signedLocal(ended.funded().commitments(),
+            Bytes revoked = Signed.localCommitment(ended.funded().commitments(),
                     node.keys.signer(entity.ref()));
             if (effect.equals(new Effect.PublishTx(revoked)) || effect.equals(new Effect.PublishAgain(revoked))) {
                 Invariants.fail("never publish a revoked commitment", entity.ref() + " has forgotten "

@@ -13,7 +13,6 @@ import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.commitment.Assignment;
-import lnhub.protocol.channel.commitment.ChannelSigner;
 import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Htlc;
@@ -25,11 +24,13 @@ import lnhub.protocol.channel.enforcement.FundingSpends;
 import lnhub.protocol.channel.kit.Entity;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Journal;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.kit.TransactionCheck;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.transactions.CommitmentNumber;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -125,7 +126,7 @@ public final class Invariants {
     private void commitmentSent(Journal journal, Event.CommitmentSent sent) {
         Commitments commitments = ((Live) journal.durable()).funded().commitments();
         if (commitments.remote().awaitingRevocation()) {
-            explained.computeIfAbsent(journal.ref, ref -> new HashSet<>()).add(CommitmentTransactions.sign(
+            explained.computeIfAbsent(journal.ref, ref -> new HashSet<>()).add(Signed.commitment(
                     commitments, journal.node.signer(journal.ref), View.REMOTE_SIGNED).signature());
         }
         for (Update update : sent.updates()) {
@@ -250,7 +251,7 @@ public final class Invariants {
     }
 
     private static void revoked(Journal journal, RevokeAndAck revoke) {
-        ChannelSigner signer = journal.node.signer(journal.ref);
+        LocalChannelSigner signer = journal.node.signer(journal.ref);
         long current = ((Live) journal.durable()).funded().commitments().localNumber();
         for (long number = current - 1; number >= Math.max(0, current - REVEALED_BEFORE); number--) {
             if (signer.commitmentSecret(number).equals(revoke.perCommitmentSecret())) {
@@ -284,7 +285,7 @@ public final class Invariants {
                     && CommitmentNumber.read(published.inputs().getFirst().sequence(), published.lockTime(),
                             commitments.localCommitment().funderPaymentBasepoint(),
                     commitments.localCommitment().fundeePaymentBasepoint()).isPresent();
-            ChannelSigner signer = journal.node.signer(journal.ref);
+            LocalChannelSigner signer = journal.node.signer(journal.ref);
             check(!isCommitment || isInForce(published.txid(), commitments, signer) || live.isLost()
                             && FundingSpends.kind(live, signer, transaction) instanceof FundingSpend.PeersFuture,
                     "never publish a revoked commitment", journal.ref, "commitment is not the current one");
@@ -292,7 +293,7 @@ public final class Invariants {
     }
 
     /** Ours, or one of the peer's. */
-    private static boolean isInForce(Bytes32 txid, Commitments commitments, ChannelSigner signer) {
+    private static boolean isInForce(Bytes32 txid, Commitments commitments, LocalChannelSigner signer) {
         Commitments.Remote remote = commitments.remote();
         return txid.equals(CommitmentTransactions.local(commitments, signer, commitments.localNumber(), View.LOCAL)
                 .txid())

@@ -28,7 +28,8 @@ final class Postman {
     }
 
     private void openOrLose(SimNode node, SimNode.Mail mail) {
-        boolean certain = mail.isSign() || mail.isFromPayer() || mail.isFromChain();
+        boolean certain = mail.isSign() || mail.isFromPayer() || mail.isFromChain()
+                || mail instanceof SimNode.Mail.FromSigner;
         if (certain || !schedule.percent(8)) {
             node.mail.remove(mail);
         }

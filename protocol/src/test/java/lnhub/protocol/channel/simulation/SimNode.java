@@ -59,6 +59,10 @@ public final class SimNode {
         record ToChannel(ChannelRef ref, Command command) implements Mail {
         }
 
+        /** The answer that a channel waits for. */
+        record FromSigner(ChannelRef ref) implements Mail {
+        }
+
         /** For payer, payee or history. */
         record ToNode(ChannelRef ref, Effect effect) implements Mail {
         }

@@ -6,10 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.fsm.Channel;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Entity;
 import lnhub.protocol.channel.kit.Journal;
@@ -21,16 +26,19 @@ import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.MessageCodec;
+import lnhub.protocol.wire.Ping;
+import lnhub.protocol.wire.Pong;
 
 /**
  * Nodes with pure channels under a schedule of faults: messages are late, mail between the channels of a node is late,
  * repeated, lost or reordered, processes die between persisting and acting, connections break and are noticed late,
- * processes that were taken for dead wake up, some with their connections. {@link Invariants} hold after every step,
- * {@link Quiescence} at the end.
+ * they come before a channel is caught up or replace another, signers are late, processes that were taken for dead wake
+ * up, some with their connections. {@link Invariants} hold after every step, {@link Quiescence} at the end.
  */
 class Simulation {
     private static final int[] FEERATES = {500, 1_000, 2_500, 5_000};
-    private static final int[] DEATHS_PER_MILLE = {0, 4, 10, 25};
+    private static final int[] DEATHS = {0, 4, 10, 25};
+    private static final int[] LATE_SIGNER_PERCENT = {0, 10, 40};
 
     final Schedule schedule;
     final Topology topology;
@@ -46,8 +54,10 @@ class Simulation {
     int paymentsLeft;
     private int blocksLeft = 4;
     private final Closes closes;
-    /** How often, in a thousand, a process dies with a command, before or after it is durable. */
-    private final int deathsPerMille;
+    /** How often, in two thousand, a process dies before or after a write, an answer of the signer or an effect. */
+    private final int deaths;
+    private final int lateSignerPercent;
+    private final Map<Entity, Host> hosts = new HashMap<>();
     boolean calm;
 
     Simulation(Schedule schedule, Fault fault) {
@@ -57,7 +67,8 @@ class Simulation {
         this.paymentsLeft = 2 + schedule.below(7);
         this.closes = new Closes(schedule);
         this.postman = new Postman(this, schedule.percent(40));
-        this.deathsPerMille = DEATHS_PER_MILLE[schedule.below(DEATHS_PER_MILLE.length)];
+        this.deaths = DEATHS[schedule.below(DEATHS.length)];
+        this.lateSignerPercent = LATE_SIGNER_PERCENT[schedule.below(LATE_SIGNER_PERCENT.length)];
         this.invariants = new Invariants(this::preimage, 20);
         for (int i = 0; i < topology.nodes(); i++) {
             nodes.add(new SimNode(new TestNode(i), byHash));
@@ -93,8 +104,12 @@ class Simulation {
     /** Runs the whole schedule. @throws AssertionError when an invariant is broken */
     void run() {
         Quiescence quiescence = new Quiescence(this);
+        nodes.forEach(node -> node.entities.keySet().forEach(ref -> catchUp(node, ref)));
         cables.stream().filter(cable -> schedule.percent(80)).forEach(this::plug);
-        int steps = 100 + schedule.below(250);
+        if (schedule.percent(70)) {
+            quiescence.drain();
+        }
+        int steps = 150 + schedule.below(300);
         for (int i = 0; i < steps; i++) {
             schedule.nextStep();
             step();
@@ -136,9 +151,9 @@ class Simulation {
         SimNode node = schedule.pick(nodes);
         Entity entity = schedule.pick(List.copyOf(node.entities.values()));
         switch (dice) {
-            case 0 -> unplug(schedule.pick(cables));
+            case 0 -> interrupt(schedule.pick(cables));
             case 1 -> {
-                sleepers.fallAsleep(node, entity, Optional.empty());
+                sleepers.fallAsleep(node, entity);
                 crash(node, entity);
             }
             case 2 -> {
@@ -214,21 +229,36 @@ class Simulation {
     void plug(Cable cable) {
         schedule.trace(() -> cable + " connects");
         cable.up = true;
-        tellBoth(cable, new Command.Connected(closes.features()), 100);
+        tellBoth(cable, Host.connected(++cable.number, closes.features()), 100);
+    }
+
+    /** A connection breaks. Or another one replaces it, and what was on its way arrives all the same. */
+    private void interrupt(Cable cable) {
+        if (!cable.up || !cable.late.isEmpty() || schedule.percent(60)) {
+            unplug(cable);
+            return;
+        }
+        int former = cable.number;
+        SimNode to = schedule.percent(50) ? cable.a : cable.b;
+        List<Message> stalled =
+                cable.to(to).stream().map(End::decode).filter(ChannelMessage.class::isInstance).toList();
+        cable.cut();
+        plug(cable);
+        stalled.forEach(message -> deliver(cable, former, to, message));
     }
 
     /** The connection breaks; not everybody notices before the next one. */
     void unplug(Cable cable) {
         schedule.trace(() -> cable + " breaks");
         cable.cut();
-        tellBoth(cable, new Command.Disconnected(), calm ? 100 : 75);
+        tellBoth(cable, Host.disconnected(cable.number), calm ? 100 : 75);
     }
 
-    private void tellBoth(Cable cable, Command command, int chance) {
+    private void tellBoth(Cable cable, Host.Arrival arrival, int chance) {
         for (Topology.Edge edge : cable.edges) {
             for (SimNode node : List.of(cable.a, cable.b)) {
                 if (schedule.percent(chance)) {
-                    handle(node, node.entities.get(node.keys.ref(edge.index())), command);
+                    receive(node, node.entities.get(node.keys.ref(edge.index())), arrival);
                 }
             }
         }
@@ -245,25 +275,36 @@ class Simulation {
     }
 
     void deliver(Cable cable, SimNode to) {
-        Message message = End.decode(cable.to(to).remove());
-        if (message instanceof ChannelMessage channel) {
-            arrive(cable, to, channel.channelId(), new Command.FromPeer(channel));
-        } else if (message instanceof ErrorMessage error) {
-            arrive(cable, to, error.channelId(), new Command.PeerError("as told"));
+        deliver(cable, cable.number, to, End.decode(cable.to(to).remove()));
+    }
+
+    private void deliver(Cable cable, int connection, SimNode to, Message message) {
+        switch (message) {
+            case ChannelMessage channel ->
+                    arrive(cable, to, refs.get(to).get(channel.channelId()), Host.received(connection, channel));
+            case ErrorMessage error ->
+                    arrive(cable, to, refs.get(to).get(error.channelId()), Host.told(new Command.PeerError("as told")));
+            case Ping ping -> cable.send(to, MessageCodec.encode(new Pong(ping.numPongBytes())));
+            case Pong pong -> arrive(cable, to, to.keys.ref(pong.ignoredLength()), Host.pong(connection));
+            default -> { }
         }
     }
 
-    private void arrive(Cable cable, SimNode to, Bytes32 channelId, Command command) {
-        Entity late = cable.late.get(refs.get(to).get(channelId));
+    /** The length of the pong tells which channel has asked for it. */
+    void ping(SimNode node, Entity entity, int connection) {
+        Cable cable = cableOf(node, entity.ref());
+        if (connection == cable.number) {
+            cable.send(node, MessageCodec.encode(new Ping(node.edges.get(entity.ref()).index(), 0)));
+        }
+    }
+
+    private void arrive(Cable cable, SimNode to, ChannelRef ref, Host.Arrival arrival) {
+        Entity late = cable.late.get(ref);
         if (late == null) {
-            handle(to, entityOf(to, channelId), command);
+            receive(to, to.entities.get(ref), arrival);
         } else {
-            sleepers.handle(to, late, command);
+            sleepers.receive(to, late, arrival);
         }
-    }
-
-    private Entity entityOf(SimNode node, Bytes32 channelId) {
-        return node.entities.get(refs.get(node).get(channelId));
     }
 
     Cable cableOf(SimNode node, ChannelRef ref) {
@@ -277,6 +318,10 @@ class Simulation {
         switch (mail) {
             case SimNode.Mail.ToChannel(ChannelRef ref, Command command) ->
                     handle(node, node.entities.get(ref), command);
+            case SimNode.Mail.FromSigner(ChannelRef ref) -> {
+                Entity entity = node.entities.get(ref);
+                work(node, entity, () -> host(node, entity).answered());
+            }
             case SimNode.Mail.ToNode note -> {
                 schedule.trace(() -> node + " gets " + note.effect());
                 node.receive(note);
@@ -284,58 +329,56 @@ class Simulation {
         }
     }
 
+    Host host(SimNode node, Entity entity) {
+        return hosts.computeIfAbsent(entity, _ -> new Host(this, node, entity));
+    }
+
     void handle(SimNode node, Entity entity, Command command) {
+        receive(node, entity, Host.told(command));
+    }
+
+    private void receive(SimNode node, Entity entity, Host.Arrival arrival) {
         if (node.entities.get(entity.ref()) != entity) {
             return;
         }
-        schedule.trace(() -> node + " " + entity.ref() + " " + entity.state.getClass().getSimpleName() + " "
-                + entity.link.phase() + " <- " + Trace.of(command));
-        if (!calm && schedule.below(1_000) < deathsPerMille) {
-            sleepers.fallAsleep(node, entity, Optional.of(command));
+        host(node, entity).add(arrival);
+        if (dies()) {
+            sleepers.fallAsleep(node, entity);
             crash(node, entity);
-            return;
+        } else {
+            work(node, entity, () -> { });
         }
-        Decision decision = decided(entity.decide(command));
-        boolean crashes = !calm && decision instanceof Decision.Recorded
-                && schedule.below(1_000) < deathsPerMille;
-        if (fault == Fault.EFFECTS_FIRST) {
-            decision.effects().forEach(effect -> perform(node, entity, effect, true));
-            if (crashes) {
-                crash(node, entity);
-                return;
-            }
-        }
-        if (commit(node, entity, decision)) {
-            List<? extends Effect> effects = fault == Fault.EFFECTS_FIRST ? List.of() : decision.effects();
-            int performed = crashes ? schedule.below(effects.size() + 1) : effects.size();
-            effects.subList(0, performed).forEach(effect -> perform(node, entity, effect, true));
-            if (crashes) {
-                sleepers.fallAsleep(node, entity, Optional.empty());
-                crash(node, entity);
-            }
-        }
+    }
+
+    /** The channel's turn. */
+    void work(SimNode node, Entity entity, Runnable first) {
+        first.run();
+        host(node, entity).run();
+    }
+
+    boolean dies() {
+        return !calm && schedule.below(2_000) < deaths;
+    }
+
+    boolean isSignerLate() {
+        return !calm && schedule.percent(lateSignerPercent);
+    }
+
+    Decision decide(Entity entity, ChannelState state, Command command, Link link, Context context) {
+        return fault.decided(state, command, Channel.decide(state, command, fault.believed(link), context));
     }
 
     /** Who cannot append stops at once and is recovered. */
-    boolean commit(SimNode node, Entity entity, Decision decision) {
-        boolean done = entity.commit(decision);
-        if (done && decision instanceof Decision.Recorded recorded) {
-            schedule.trace(() -> "    records " + Trace.of(recorded.events()));
+    boolean commit(SimNode node, Entity entity, Event.Recorded record) {
+        boolean done = entity.append(record);
+        schedule.trace(() -> done ? "    records " + Trace.of(record.events()) : "    is fenced");
+        if (done) {
             invariants.appended(entity.journal);
             appended(node, entity);
-        }
-        if (!done) {
-            schedule.trace(() -> "    is fenced");
-            if (node.entities.get(entity.ref()) == entity) {
-                crash(node, entity);
-            }
+        } else if (node.entities.get(entity.ref()) == entity) {
+            crash(node, entity);
         }
         return done;
-    }
-
-    /** What becomes of a decision on its way to the driver. */
-    Decision decided(Decision decision) {
-        return decision;
     }
 
     /** An event of this entity has just become durable. */
@@ -347,20 +390,24 @@ class Simulation {
         Mailing.of(entity.ref(), effect).ifPresent(node.mail::add);
     }
 
-    /** @param connected whether messages still have a way to the peer */
-    void perform(SimNode node, Entity entity, Effect effect, boolean connected) {
+    void perform(SimNode node, Entity entity, Effect effect) {
         schedule.trace(() -> "    " + Trace.of(effect));
         switch (effect) {
-            case Effect.Send send when connected -> send(node, entity, send.message());
-            case Effect.SendBinding send when connected -> send(node, entity, send.message());
+            case Effect.Send send -> send(node, entity, send.message());
+            case Effect.SendBinding send -> send(node, entity, send.message());
             case Effect.Disconnect disconnect -> disconnects(node, entity, disconnect.reason());
+            case Effect.RequestSign _ when cableOf(node, entity.ref()).late.get(entity.ref()) == entity ->
+                    host(node, entity).add(Host.told(new Command.Sign()));
             default -> outside(node, entity, effect);
         }
     }
 
     private void send(SimNode node, Entity entity, Message message) {
-        invariants.sent(entity.journal, message);
-        cableOf(node, entity.ref()).send(node, MessageCodec.encode(message));
+        Cable cable = cableOf(node, entity.ref());
+        if (cable.up && host(node, entity).uses(cable.number)) {
+            invariants.sent(entity.journal, message);
+            cable.send(node, MessageCodec.encode(message));
+        }
     }
 
     /** Between honest nodes that know all they have signed there is no reason to. */
@@ -380,14 +427,21 @@ class Simulation {
 
     /** The channel gets another incarnation. */
     void recover(SimNode node, Entity entity) {
-        node.mail.removeIf(mail -> mail.ref().equals(entity.ref()) && (mail.isSign() || mail.isFromChain()));
+        node.mail.removeIf(mail -> mail.ref().equals(entity.ref()) && (mail.isSign() || mail.isFromChain()
+                || mail instanceof SimNode.Mail.FromSigner));
         node.entities.put(entity.ref(), new Entity(entity.journal, fault));
+        catchUp(node, entity.ref());
+    }
+
+    /** A channel that has recovered uses no connection before this. */
+    void catchUp(SimNode node, ChannelRef ref) {
+        node.mail.add(new SimNode.Mail.ToChannel(ref, new Command.CaughtUp(node.keys.height)));
     }
 
     void crashNode(SimNode node) {
         schedule.trace(() -> node + " dies");
         List<Entity> all = List.copyOf(node.entities.values());
-        all.forEach(entity -> sleepers.fallAsleep(node, entity, Optional.empty()));
+        all.forEach(entity -> sleepers.fallAsleep(node, entity));
         node.mail.clear();
         all.forEach(entity -> crash(node, entity));
     }

@@ -1,20 +1,29 @@
 package lnhub.protocol.channel.simulation;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import lnhub.protocol.channel.Command;
-import lnhub.protocol.channel.Decision;
-import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Entity;
+import lnhub.protocol.wire.ChannelMessage;
 
 /**
  * Processes that were only taken for dead, and go on with channels that others have taken over. Some have lost their
  * connections meanwhile, some have not.
  */
 final class Sleepers {
+    private static final int MOST_MAIL = 4;
+    private static final int MOST_MESSAGES = 3;
+
     private final Simulation simulation;
     private final List<Sleeper> sleepers = new ArrayList<>();
+
+    /** @param mailbox what had reached it already */
+    private record Sleeper(SimNode node, Entity entity, Deque<Host.Arrival> mailbox) {
+    }
 
     Sleepers(Simulation simulation) {
         this.simulation = simulation;
@@ -29,11 +38,25 @@ final class Sleepers {
         sleepers.removeIf(sleeper -> sleeper.node() == node);
     }
 
-    /** Now and then an entity is only taken for dead. @param next what it was about to handle */
-    void fallAsleep(SimNode node, Entity entity, Optional<Command> next) {
-        if (!simulation.calm && simulation.schedule.percent(35)) {
-            sleepers.add(Sleeper.of(node, entity, next, simulation.cableOf(node, entity.ref())));
+    /** Now and then an entity is only taken for dead. */
+    void fallAsleep(SimNode node, Entity entity) {
+        if (simulation.calm || !simulation.schedule.percent(35)) {
+            return;
         }
+        Deque<Host.Arrival> mailbox = new ArrayDeque<>(List.of(_ -> Optional.empty()));
+        node.mail.stream().filter(mail -> mail.ref().equals(entity.ref())).limit(MOST_MAIL).forEach(mail -> {
+            if (mail instanceof SimNode.Mail.ToChannel to) {
+                mailbox.add(Host.told(to.command()));
+            }
+        });
+        Cable cable = simulation.cableOf(node, entity.ref());
+        cable.to(node).stream().map(End::decode).limit(MOST_MESSAGES).forEach(message -> {
+            if (message instanceof ChannelMessage channel && entity.state instanceof Live live
+                    && channel.channelId().equals(live.funded().params().channelId())) {
+                mailbox.add(Host.received(cable.number, channel));
+            }
+        });
+        sleepers.add(new Sleeper(node, entity, mailbox));
     }
 
     void wakeAny() {
@@ -48,17 +71,7 @@ final class Sleepers {
 
     /** An old incarnation goes on where it was. Its connection is gone; its mail within the node is not. */
     private void wake(Sleeper sleeper) {
-        if (sleeper.mailbox().isEmpty()) {
-            sleepers.remove(sleeper);
-            return;
-        }
-        Command command = sleeper.mailbox().remove();
-        trace(sleeper.node(), sleeper.entity(), command);
-        Decision decision = sleeper.entity().decide(command);
-        if (simulation.commit(sleeper.node(), sleeper.entity(), decision)) {
-            decision.effects().forEach(effect ->
-                    simulation.perform(sleeper.node(), sleeper.entity(), effect, false));
-        } else {
+        if (sleeper.mailbox().isEmpty() || !resume(sleeper.node(), sleeper.entity(), sleeper.mailbox().remove())) {
             sleepers.remove(sleeper);
         }
     }
@@ -78,22 +91,17 @@ final class Sleepers {
         }
     }
 
-    /** As {@link Simulation#handle}, in a process that does not know yet that its channels are elsewhere. */
-    void handle(SimNode node, Entity entity, Command command) {
-        trace(node, entity, command);
-        Decision decision = entity.decide(command);
-        if (!simulation.commit(node, entity, decision)) {
+    /** In a process that does not know yet that its channels are elsewhere. */
+    void receive(SimNode node, Entity entity, Host.Arrival arrival) {
+        if (!resume(node, entity, arrival)) {
             simulation.unplug(simulation.cableOf(node, entity.ref()));
-            return;
-        }
-        decision.effects().stream().filter(effect -> !(effect instanceof Effect.RequestSign))
-                .forEach(effect -> simulation.perform(node, entity, effect, true));
-        if (decision.effects().stream().anyMatch(Effect.RequestSign.class::isInstance)) {
-            handle(node, entity, new Command.Sign());
         }
     }
 
-    private void trace(SimNode node, Entity entity, Command command) {
-        simulation.schedule.trace(() -> "late " + node + " " + entity.ref() + " <- " + Trace.of(command));
+    private boolean resume(SimNode node, Entity entity, Host.Arrival arrival) {
+        Host host = simulation.host(node, entity);
+        host.answered();
+        host.add(arrival);
+        return host.run();
     }
 }

@@ -14,7 +14,6 @@ import lnhub.protocol.channel.FundingChain;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.candidates.FormerFunding;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -22,6 +21,7 @@ import lnhub.protocol.channel.enforcement.ChainClaims;
 import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.CoinSpend;
 import lnhub.protocol.channel.kit.Onions;
+import lnhub.protocol.channel.kit.Signed;
 import lnhub.protocol.channel.kit.SplicedPair;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.claims.AnchorClaim;
@@ -181,7 +181,7 @@ class SpliceOnChainTest {
         Bytes unsigned;
         if (pin == Pin.ITS_COMMITMENT) {
             Commitments onSplice = bob.funded().commitments().on(bob.funded().commitments().fundings().getLast());
-            Bytes commitment = CommitmentTransactions.signedLocal(onSplice, bob.end.node.signer(bob.end.ref));
+            Bytes commitment = Signed.localCommitment(onSplice, bob.end.node.signer(bob.end.ref));
             assertThat(channel.ledger.publish(List.of(commitment))).isEmpty();
             Claim anchor = AnchorClaim.of(ChainClaims.channel(onSplice), ChainTransaction.parse(commitment))
                     .orElseThrow();

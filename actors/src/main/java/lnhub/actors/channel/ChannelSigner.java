@@ -1,0 +1,18 @@
+package lnhub.actors.channel;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import lnhub.protocol.signer.LocalChannelSigner;
+import lnhub.protocol.signer.SignerAnswer;
+import lnhub.protocol.signer.SignerRequest;
+
+/** Holds the keys of one channel. It may answer late, on any thread, or not at all. */
+public interface ChannelSigner {
+
+    /** @return one answer for each request, in their order. A channel asks again only when it has these, or restarts */
+    CompletableFuture<List<SignerAnswer>> ask(List<SignerRequest> requests);
+
+    static ChannelSigner of(LocalChannelSigner keys) {
+        return requests -> CompletableFuture.completedFuture(keys.answer(requests));
+    }
+}

@@ -1,0 +1,89 @@
+package lnhub.protocol.channel.driver;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import lnhub.protocol.channel.AwaitingSignature;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.signer.NodeSigner;
+import lnhub.protocol.signer.SignerAnswer;
+import lnhub.protocol.signer.SignerRequest;
+import lnhub.protocol.signer.Unsigned;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wire.Message;
+
+/** Turns the effects of a decision into requests to the signer, and its answers into the effects that are run. */
+public final class Signing {
+    private Signing() {
+    }
+
+    public static List<SignerRequest> requests(List<? extends Effect> effects) {
+        List<SignerRequest> requests = new ArrayList<>();
+        effects.forEach(effect -> requests.addAll(requests(effect)));
+        return requests;
+    }
+
+    private static List<SignerRequest> requests(Effect effect) {
+        return switch (effect) {
+            case Effect.SignBinding(Unsigned unsigned) -> unsigned.requests();
+            case Effect.Sign(Unsigned unsigned) -> unsigned.requests();
+            case Effect.TellSigner(SignerRequest request) -> List.of(request);
+            default -> List.of();
+        };
+    }
+
+    /** What the signer must know of a stored state. A crash may have come between the last write and its requests. */
+    public static List<Effect> afterRecovery(ChannelState state) {
+        List<SignerRequest> requests = new ArrayList<>();
+        if (state instanceof Live live && !live.isLost() && !(live instanceof AwaitingSignature)) {
+            Commitments commitments = live.funded().commitments();
+            long revoked = commitments.remote().number() - 1;
+            if (revoked >= 0) {
+                commitments.secrets().get(revoked)
+                        .ifPresent(secret -> requests.add(new SignerRequest.ValidateRevocation(revoked, secret)));
+            }
+            commitments.fundings().stream().filter(_ -> live.maySignLater())
+                    .forEach(funding -> requests.add(CommitmentTransactions.currentLocal(commitments.on(funding))));
+        }
+        return requests.stream().<Effect>map(Effect.TellSigner::new).toList();
+    }
+
+    /**
+     * @param answers to the {@link #requests} of these effects
+     * @param store gets each transaction that is now signed, and returns the effects that take its place
+     */
+    public static List<Effect> signed(List<? extends Effect> effects, List<SignerAnswer> answers, NodeSigner node,
+            BiFunction<Unsigned.Transaction, Bytes, List<? extends Effect>> store) {
+        List<Effect> signed = new ArrayList<>(effects.size());
+        int next = 0;
+        for (Effect effect : effects) {
+            int first = next;
+            next += requests(effect).size();
+            List<SignerAnswer> its = answers.subList(first, next);
+            signed.addAll(switch (effect) {
+                case Effect.SignBinding(Unsigned it) -> signed(it, its, node, Effect.SendBinding::new, store);
+                case Effect.Sign(Unsigned it) -> signed(it, its, node, Effect.Send::new, store);
+                case Effect.TellSigner _ -> List.<Effect>of();
+                default -> List.of(effect);
+            });
+        }
+        return signed;
+    }
+
+    private static List<? extends Effect> signed(Unsigned unsigned, List<SignerAnswer> answers, NodeSigner node,
+            Function<Message, Effect> send, BiFunction<Unsigned.Transaction, Bytes, List<? extends Effect>> store) {
+        return switch (unsigned) {
+            case Unsigned.ToPeer message -> List.of(send.apply(message.signed(answers)));
+            case Unsigned.Revocation revocation -> List.of(send.apply(revocation.signed(answers)));
+            case Unsigned.AnnouncementHalf half -> List.of(send.apply(half.signed(answers, node)));
+            case Unsigned.Announcement both -> List.of(new Effect.AnnounceChannel(both.signed(answers, node),
+                    both.funding().capacitySat(), both.funding().outPoint()));
+            case Unsigned.Transaction transaction -> store.apply(transaction, transaction.signed(answers));
+        };
+    }
+}

@@ -1,0 +1,61 @@
+package lnhub.protocol.signer;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.transactions.Basepoints;
+import lnhub.protocol.transactions.CommitmentNumber;
+
+/**
+ * The public keys that have come with the signer's answers. Each revocation brings the next per-commitment point, so
+ * a decision lacks one only after a start, and at a number that the peer or the chain names.
+ */
+public final class KnownKeys implements ChannelPublicKeys {
+    /** A decision needs at most three, and each is fetched with its successor. */
+    private static final int MAX_POINTS = 6;
+
+    private final SequencedMap<Long, PublicKey> points = new LinkedHashMap<>(MAX_POINTS, 1, true);
+    private Optional<SignerAnswer.Keys> keys = Optional.empty();
+
+    /** Ends a decision, which is made again once the signer has answered these. */
+    public static final class Missing extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        public final transient List<SignerRequest> requests;
+
+        Missing(SignerRequest... requests) {
+            super(null, null, false, false);
+            this.requests = List.of(requests);
+        }
+    }
+
+    public void learn(SignerAnswer answer) {
+        switch (answer) {
+            case SignerAnswer.Keys known -> keys = Optional.of(known);
+            case SignerAnswer.Point point -> points.put(point.number(), point.point());
+            case SignerAnswer.Revocation revocation -> learn(revocation.next());
+            case SignerAnswer.Signatures _ -> { }
+        }
+        if (points.size() > MAX_POINTS) {
+            points.pollFirstEntry();
+        }
+    }
+
+    @Override
+    public PublicKey fundingKey() {
+        return keys.orElseThrow(() -> new Missing(new SignerRequest.GetKeys())).fundingKey();
+    }
+
+    @Override
+    public Basepoints basepoints() {
+        return keys.orElseThrow(() -> new Missing(new SignerRequest.GetKeys())).basepoints();
+    }
+
+    @Override
+    public PublicKey commitmentPoint(long number) {
+        return Optional.ofNullable(points.get(number)).orElseThrow(() -> new Missing(new SignerRequest.GetPoint(number),
+                new SignerRequest.GetPoint(Math.min(number + 1, CommitmentNumber.MAX))));
+    }
+}

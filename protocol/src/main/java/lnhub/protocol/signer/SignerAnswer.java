@@ -1,0 +1,25 @@
+package lnhub.protocol.signer;
+
+import java.util.List;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.transactions.Basepoints;
+import lnhub.protocol.units.Bytes32;
+
+/** The answer to a {@link SignerRequest}. */
+public sealed interface SignerAnswer {
+
+    record Keys(PublicKey fundingKey, Basepoints basepoints) implements SignerAnswer {
+    }
+
+    record Point(long number, PublicKey point) implements SignerAnswer {
+    }
+
+    /** @param next the point that revoke_and_ack announces: of the commitment two after the revoked one */
+    record Revocation(Bytes32 secret, Point next) implements SignerAnswer {
+    }
+
+    /** Empty for a request that only validates. */
+    record Signatures(List<Signature> signatures) implements SignerAnswer {
+    }
+}

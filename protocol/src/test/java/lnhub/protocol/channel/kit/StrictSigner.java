@@ -1,0 +1,101 @@
+package lnhub.protocol.channel.kit;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import lnhub.protocol.channel.Closed;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.commitment.CommitmentTransactions;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.signer.SignerAnswer;
+import lnhub.protocol.signer.SignerRequest;
+import lnhub.protocol.transactions.CommitmentTerms;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
+
+/**
+ * The signer of one channel, with a memory of its own that outlives the channel's crashes. It fails the test for each
+ * request that a validating signer would have to refuse, and for one that the journal does not explain yet.
+ */
+public final class StrictSigner {
+    private final Journal journal;
+    private final Set<Version> validated = new HashSet<>();
+    private final Map<Version, SignerRequest.SignRemoteCommitment> signed = new HashMap<>();
+    private long revoked = -1;
+    private long revokedByPeer = -1;
+    private boolean forceClosed;
+
+    private record Version(OutPoint funding, long number) {
+        Version(CommitmentTerms terms) {
+            this(terms.params().funding(), terms.number());
+        }
+    }
+
+    public StrictSigner(Journal journal) {
+        this.journal = journal;
+    }
+
+    public List<SignerAnswer> answer(List<SignerRequest> requests) {
+        requests.forEach(this::check);
+        return journal.node.signer(journal.ref).answer(requests);
+    }
+
+    private void check(SignerRequest request) {
+        switch (request) {
+            case SignerRequest.ValidateLocalCommitment ours -> {
+                Optional<String> fault = CommitmentTransactions.faultIn(ours, journal.node.signer(journal.ref));
+                if (fault.isEmpty()) {
+                    validated.add(new Version(ours.terms()));
+                }
+            }
+            case SignerRequest.ValidateRevocation(long number, Bytes32 _) ->
+                    revokedByPeer = Math.max(revokedByPeer, number);
+            case SignerRequest.RevokeLocalCommitment(long number) -> revoke(number);
+            case SignerRequest.SignRemoteCommitment theirs -> signRemote(theirs);
+            case SignerRequest.SignLocalCommitment(CommitmentTerms terms) -> {
+                require(terms.number() > revoked, "never sign a revoked commitment", terms.number());
+                require(validated.contains(new Version(terms)), "sign only what the peer has", terms.number());
+                require(journal.durable() instanceof OnChain || journal.durable() instanceof Closed,
+                        "durable before binding", terms.number());
+                forceClosed = true;
+            }
+            default -> { }
+        }
+    }
+
+    private void revoke(long number) {
+        if (number <= revoked) {
+            return;
+        }
+        require(stored().filter(state -> number < state.localNumber()).isPresent(), "durable before binding", number);
+        require(!forceClosed, "never revoke after a force close", number);
+        require(stored().orElseThrow().fundings().stream()
+                        .allMatch(funding -> validated.stream().anyMatch(version -> version.number > number
+                                && version.funding.equals(funding.outPoint()))),
+                "revoke only with a valid successor", number);
+        revoked = number;
+    }
+
+    private void signRemote(SignerRequest.SignRemoteCommitment request) {
+        long number = request.terms().number();
+        SignerRequest first = signed.putIfAbsent(new Version(request.terms()), request);
+        require(first == null || first.equals(request), "one version of each commitment", number);
+        require(stored().map(state -> number <= state.remote().signedNumber()).orElse(journal.size() > 0),
+                "durable before binding", number);
+        require(number <= revokedByPeer + 2, "the signer learns each revocation", number);
+    }
+
+    private Optional<Commitments> stored() {
+        return journal.durable() instanceof Live live ? Optional.of(live.funded().commitments()) : Optional.empty();
+    }
+
+    private void require(boolean holds, String rule, long number) {
+        if (!holds) {
+            throw new AssertionError(rule + ": the signer of " + journal.ref + " is asked for commitment " + number);
+        }
+    }
+}
