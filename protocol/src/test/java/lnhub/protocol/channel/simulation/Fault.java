@@ -18,6 +18,7 @@ import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.StateTrust;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.kit.Records;
+import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.wire.ChannelReestablish;
 import lnhub.protocol.wire.CommitmentSigned;
@@ -126,6 +127,30 @@ public enum Fault {
                     live.funded().debts().revoked())) : state;
         }
     },
+    /** The signer is not told of the peer's revocations. */
+    UNREPORTED_REVOCATION {
+        @Override
+        public Decision decided(ChannelState state, Command command, Decision decision) {
+            return keeping(decision,
+                    effect -> !(effect instanceof Effect.TellSigner(SignerRequest.ValidateRevocation _)));
+        }
+    },
+    /** Our commitment is revoked though the signer was not given its successor. */
+    UNREPORTED_SUCCESSOR {
+        @Override
+        public Decision decided(ChannelState state, Command command, Decision decision) {
+            return keeping(decision,
+                    effect -> !(effect instanceof Effect.TellSigner(SignerRequest.ValidateLocalCommitment _)));
+        }
+    },
+    /** A retransmitted commitment_signed signs another commitment with the same number. */
+    SECOND_VERSION {
+        @Override
+        public Decision decided(ChannelState state, Command command, Decision decision) {
+            return isReestablish(command)
+                    ? with(decision, decision.effects().stream().map(Fault::withAnotherPoint).toList()) : decision;
+        }
+    },
     /** HTLCs are offered by the rules of the BOLTs alone, whatever peers are known to close for. */
     BOLTS_ALONE,
     /** The forwarding history is told once only. */
@@ -190,6 +215,19 @@ public enum Fault {
         } else {
             effects.add(firstUpdate(decision), effects.remove(revoke));
         }
+        return with(decision, effects);
+    }
+
+    private static Effect withAnotherPoint(Effect effect) {
+        if (effect instanceof Effect.Sign(Unsigned.ToPeer message)
+                && message.requests().getFirst() instanceof SignerRequest.SignRemoteCommitment first) {
+            return new Effect.Sign(new Unsigned.ToPeer(message.blank(),
+                    new SignerRequest.SignRemoteCommitment(first.terms(), first.terms().holder().payment())));
+        }
+        return effect;
+    }
+
+    private static Decision with(Decision decision, List<Effect> effects) {
         return switch (decision) {
             case Decision.Recorded r -> new Decision.Recorded(r.link(), r.events(), effects);
             case Decision.Unrecorded u -> new Decision.Unrecorded(u.link(), effects.stream()

@@ -18,6 +18,7 @@ import lnhub.protocol.channel.driver.ChannelDriver;
 import lnhub.protocol.channel.driver.ChannelDriver.Action;
 import lnhub.protocol.channel.driver.Input;
 import lnhub.protocol.channel.kit.Entity;
+import lnhub.protocol.channel.simulation.Simulation.Situation;
 import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.signer.SignerAnswer;
 import lnhub.protocol.signer.SignerRequest;
@@ -62,6 +63,9 @@ final class Host {
 
     static Arrival connected(int connection, Command.PeerFeatures features) {
         return host -> {
+            if (host.driver.awaitsChain()) {
+                host.simulation.reached.add(Situation.CONNECTION_BEFORE_CAUGHT_UP);
+            }
             host.opened = connection;
             host.receivedEarly = 0;
             return Optional.of(new Input.Opened(features));
@@ -95,6 +99,10 @@ final class Host {
         return inUse == connection;
     }
 
+    boolean awaitsSigner() {
+        return answer.isPresent();
+    }
+
     void add(Arrival arrival) {
         backlog.add(arrival);
     }
@@ -111,7 +119,10 @@ final class Host {
 
     /** The signer's answer has come. */
     void answered() {
-        answer.ifPresent(late -> driver.answered(entity.state, late.get()));
+        answer.ifPresent(late -> {
+            simulation.reached.add(Situation.LATE_ANSWER);
+            driver.answered(entity.state, late.get());
+        });
         answer = Optional.empty();
     }
 
@@ -169,6 +180,9 @@ final class Host {
         for (Effect effect : effects) {
             switch (effect) {
                 case Effect.UseNewConnection _ -> {
+                    if (inUse != NO_CONNECTION) {
+                        simulation.reached.add(Situation.CONNECTION_REPLACED);
+                    }
                     inUse = opened;
                     opened = NO_CONNECTION;
                 }

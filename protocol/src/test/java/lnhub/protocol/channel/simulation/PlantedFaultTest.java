@@ -16,13 +16,17 @@ class PlantedFaultTest {
     /** The invariant that is broken first, where it can only be one. */
     private static final Map<Fault, String> NOTICED_BY = new EnumMap<>(Map.of(
             Fault.EFFECTS_FIRST, "durable before binding",
-            Fault.EARLY_FAILURE, "fail only when dead"));
+            Fault.EARLY_FAILURE, "fail only when dead",
+            Fault.UNREPORTED_REVOCATION, "the signer learns each revocation",
+            Fault.UNREPORTED_SUCCESSOR, "revoke only with a valid successor",
+            Fault.SECOND_VERSION, "one version of each commitment"));
 
     /** A schedule that notices it; none is a seed of {@link SimulationTest}. */
     private static long knownSeed(Fault fault) {
         return switch (fault) {
             case EFFECTS_FIRST, SKIPPED_RESEND -> 1_000_000;
             case EARLY_FAILURE, NO_FENCE, SWAPPED_RESEND, FORGOTTEN_PREIMAGE -> 1_000_004;
+            case UNREPORTED_REVOCATION, UNREPORTED_SUCCESSOR, SECOND_VERSION -> 1_000_000;
             case FORGOTTEN_OFFERS -> 1_000_005;
             case UNRECORDED_CONNECTION -> 1_000_045;
             case UNRECORDED_REFUSAL -> 1_000_023;

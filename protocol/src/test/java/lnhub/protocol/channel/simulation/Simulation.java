@@ -1,11 +1,13 @@
 package lnhub.protocol.channel.simulation;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
@@ -40,11 +42,15 @@ class Simulation {
     private static final int[] DEATHS = {0, 4, 10, 25};
     private static final int[] LATE_SIGNER_PERCENT = {0, 10, 40};
 
+    /** What the schedules must contain to test the driver. */
+    enum Situation { LATE_ANSWER, ANSWER_LOST_AT_A_CRASH, CONNECTION_BEFORE_CAUGHT_UP, CONNECTION_REPLACED }
+
     final Schedule schedule;
     final Topology topology;
     public final List<SimNode> nodes = new ArrayList<>();
     final List<Cable> cables = new ArrayList<>();
     final List<Payment> payments = new ArrayList<>();
+    final Set<Situation> reached = EnumSet.noneOf(Situation.class);
     final Invariants invariants;
     final Fault fault;
     private final Map<Bytes32, Payment> byHash = new LinkedHashMap<>();
@@ -418,6 +424,9 @@ class Simulation {
     /** The entity dies, and its connection. */
     void crash(SimNode node, Entity entity) {
         schedule.trace(() -> node + " " + entity.ref() + " dies");
+        if (hosts.containsKey(entity) && hosts.get(entity).awaitsSigner()) {
+            reached.add(Situation.ANSWER_LOST_AT_A_CRASH);
+        }
         recover(node, entity);
         Cable cable = cableOf(node, entity.ref());
         if (cable.up && !cable.late.containsKey(entity.ref())) {

@@ -3,6 +3,9 @@ package lnhub.protocol.channel.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import lnhub.protocol.channel.simulation.Simulation.Situation;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Test;
 
@@ -22,8 +25,10 @@ class SimulationTest {
             return;
         }
         int schedules = Integer.getInteger("simulation.schedules", DEFAULT_SCHEDULES);
+        Map<Situation, Integer> reached = new ConcurrentSkipListMap<>();
         List<int[]> counts = Seeds.run(0, schedules, number -> {
             Simulation simulation = run(number, false);
+            simulation.reached.forEach(situation -> reached.merge(situation, 1, Integer::sum));
             return new int[] {simulation.payments.size(),
                 simulation.nodes.stream().mapToInt(node -> node.history.size()).sum(),
                 simulation.nodes.stream().mapToInt(SimulationTest::forwardsFromZeroFee).sum()};
@@ -32,10 +37,12 @@ class SimulationTest {
         int forwards = counts.stream().mapToInt(count -> count[1]).sum();
         int zeroFee = counts.stream().mapToInt(count -> count[2]).sum();
         System.out.println(schedules + " schedules: " + payments + " payments, " + forwards + " forwards paid, "
-                + zeroFee + " from zero-fee channels");
+                + zeroFee + " from zero-fee channels; schedules with " + reached);
         // Schedules in which nothing gets through test little; a few of them may.
         assertThat(forwards).isGreaterThanOrEqualTo((schedules - FEW_SCHEDULES) / 3);
         assertThat(zeroFee).isGreaterThanOrEqualTo((schedules - FEW_SCHEDULES) / 10);
+        assertThat(Situation.values()).allSatisfy(situation -> assertThat(reached.getOrDefault(situation, 0))
+                .as("schedules with " + situation).isGreaterThanOrEqualTo((schedules - FEW_SCHEDULES) / 20));
     }
 
     private static int forwardsFromZeroFee(SimNode node) {
