@@ -6,7 +6,6 @@ import static org.assertj.core.api.InstanceOfAssertFactories.type;
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import java.time.Duration;
 import lnhub.actors.chain.ChainWatcher;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
@@ -14,23 +13,16 @@ import lnhub.actors.rpc.TestStates;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Normal;
-import lnhub.protocol.channel.Offer;
-import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.Origin;
-import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.wire.ChannelReady;
 import lnhub.protocol.wire.ChannelReestablish;
-import lnhub.protocol.wire.CommitmentSigned;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.OpenChannel;
 import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.TlvStream;
-import lnhub.protocol.wire.UpdateAddHtlc;
 import lnhub.protocol.wire.UpdateFee;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -69,46 +61,6 @@ class ChannelEntityTest extends ChannelEntityFixture {
                 : assertThat(next).asInstanceOf(type(ConnectionCommand.FromChannel.class)).actual().message();
     }
 
-    private void fromPeer(TestProbe<ConnectionCommand> connection, long number) {
-        channel.tell(new ChannelCommand.FromPeer(connection.ref(), number, new Shutdown(CHANNEL_ID, Bytes.EMPTY,
-                TlvStream.EMPTY)));
-    }
-
-    /** Lost between processes, whether others follow or not: what comes next means something else without it. */
-    @Test
-    void aMessageThatWasLostOnItsWayEndsTheConnection() {
-        TestProbe<ConnectionCommand> connection = kit.createTestProbe();
-        connect(connection);
-        caughtUp();
-        assertThat(sent(connection)).isInstanceOf(ChannelReestablish.class);
-        channel.tell(new ChannelCommand.Count(connection.ref(), 0));
-        connection.expectMessage(SOON, new ConnectionCommand.Counted(REF, 1, 0));
-        fromPeer(connection, 2);
-        assertThat(connection.receiveMessage(SOON)).isInstanceOfSatisfying(ConnectionCommand.Close.class,
-                close -> assertThat(close.why()).contains("lost"));
-
-        TestProbe<ConnectionCommand> next = kit.createTestProbe();
-        connect(next);
-        assertThat(sent(next)).isInstanceOf(ChannelReestablish.class);
-        channel.tell(new ChannelCommand.Count(next.ref(), 1));
-        assertThat(next.receiveMessage(SOON)).isInstanceOf(ConnectionCommand.Close.class);
-    }
-
-    /** It wakes an entity that knows nothing, which must not part from the peer for that. */
-    @Test
-    void aMessageForAChannelThatHasEndedCostsNoConnection() {
-        ChannelRef ended = new ChannelRef(TestStates.bytes32(77));
-        ActorRef<ChannelCommand> empty = spawned(ended);
-        TestProbe<ConnectionCommand> connection = kit.createTestProbe();
-        empty.tell(new ChannelCommand.FromPeer(connection.ref(), 1, new Shutdown(CHANNEL_ID, Bytes.EMPTY,
-                TlvStream.EMPTY)));
-        empty.tell(new ChannelCommand.Count(connection.ref(), 1));
-        TestProbe<ChannelCommand.Snapshot> answered = kit.createTestProbe();
-        empty.tell(new ChannelCommand.Query(answered.ref()));
-        answered.receiveMessage(SOON);
-        connection.expectNoMessage(Duration.ZERO);
-    }
-
     /** Such entities are remembered for ever: each opening that we refuse could leave one behind. */
     @Test
     void anEntityThatKnowsNothingAndIsAskedForNothingLeaves() {
@@ -116,25 +68,6 @@ class ChannelEntityTest extends ChannelEntityFixture {
         empty.tell(new ChannelCommand.FromPeer(kit.<ConnectionCommand>createTestProbe().ref(), 1,
                 new Shutdown(CHANNEL_ID, Bytes.EMPTY, TlvStream.EMPTY)));
         passivated.expectMessage(SOON, empty);
-    }
-
-    @Test
-    void aConnectionThatTheChannelNeverHeardOfIsTold() {
-        TestProbe<ConnectionCommand> connection = kit.createTestProbe();
-        channel.tell(new ChannelCommand.Count(connection.ref(), 1));
-        assertThat(connection.receiveMessage(SOON)).isInstanceOf(ConnectionCommand.Close.class);
-    }
-
-    /** The peer's entity has moved, and the last words of the one before come late. */
-    @Test
-    void aConnectionThatLateNewsOfAnOlderOneHasDisplacedIsTold() {
-        TestProbe<ConnectionCommand> connection = kit.createTestProbe();
-        connect(connection);
-        caughtUp();
-        assertThat(sent(connection)).isInstanceOf(ChannelReestablish.class);
-        connect(kit.createTestProbe());
-        channel.tell(new ChannelCommand.Count(connection.ref(), 0));
-        assertThat(connection.receiveMessage(SOON)).isInstanceOf(ConnectionCommand.Close.class);
     }
 
     /** What comes by it may have a discount. */
@@ -163,61 +96,6 @@ class ChannelEntityTest extends ChannelEntityFixture {
                 assertThat(watch.watch().funding()).isEqualTo(TestStates.funding(1)));
         // And again, until it is answered.
         assertThat(chain.receiveMessage(SOON)).isInstanceOf(ChainWatcher.WatchFunding.class);
-    }
-
-    @Test
-    void aPeerHearsNothingBeforeTheChainIsCaughtUpAndNothingItSaidIsLost() {
-        TestProbe<ConnectionCommand> connection = kit.createTestProbe();
-        connect(connection);
-        reestablish(connection);
-        connection.expectNoMessage(Duration.ofMillis(300));
-        caughtUp();
-        assertThat(sent(connection)).isInstanceOf(ChannelReestablish.class);
-        // BOLT 2: channel_ready is repeated by who has heard channel_reestablish with the next commitment number 1.
-        assertThat(sent(connection)).isInstanceOf(ChannelReady.class);
-    }
-
-    @Test
-    void onlyTheLastOfSeveralEarlyConnectionsCounts() {
-        TestProbe<ConnectionCommand> first = kit.createTestProbe();
-        TestProbe<ConnectionCommand> second = kit.createTestProbe();
-        connect(first);
-        reestablish(first);
-        connect(second);
-        reestablish(first);
-        caughtUp();
-        assertThat(sent(second)).isInstanceOf(ChannelReestablish.class);
-        second.expectNoMessage(Duration.ofMillis(200));
-        reestablish(second);
-        assertThat(sent(second)).isInstanceOf(ChannelReady.class);
-        assertThat(first.receiveMessage(SOON)).as("it is told to go").isInstanceOf(ConnectionCommand.Close.class);
-        first.expectNoMessage(Duration.ofMillis(100));
-    }
-
-    @Test
-    void anEarlyConnectionThatEndedIsForgotten() {
-        TestProbe<ConnectionCommand> gone = kit.createTestProbe();
-        connect(gone);
-        reestablish(gone);
-        channel.tell(new ChannelCommand.PeerDisconnected(gone.ref()));
-        caughtUp();
-        gone.expectNoMessage(Duration.ofMillis(200));
-        TestProbe<ConnectionCommand> next = kit.createTestProbe();
-        connect(next);
-        assertThat(sent(next)).isInstanceOf(ChannelReestablish.class);
-    }
-
-    @Test
-    void aChannelThatWasClosedWhileAwaySaysSoInsteadOfGoingOn() {
-        TestProbe<ConnectionCommand> connection = kit.createTestProbe();
-        connect(connection);
-        reestablish(connection);
-        ChainTransaction spender = TestStates.spender(1);
-        channel.tell(new ChannelCommand.Tell(new Command.OutputSpent(TestStates.funding(1), spender.raw(), 599,
-                TestStates.bytes32(99))));
-        caughtUp();
-        assertThat(sent(connection)).isInstanceOf(ErrorMessage.class);
-        assertThat(state()).isInstanceOf(OnChain.class);
     }
 
     /** It may live on in another member, and be told of blocks there. */
@@ -262,46 +140,6 @@ class ChannelEntityTest extends ChannelEntityFixture {
         }
         assertThat(((UpdateFee) next).feeratePerKw()).as("a little more than what confirms within a week")
                 .isEqualTo(FEERATE_PER_KW * 5 / 4);
-    }
-
-    /** A phone that sleeps keeps what is signed until it expires, and costs the channel if it still sleeps then. */
-    @Test
-    void nothingIsSignedForAPeerThatMayHaveGoneWithoutAWord() {
-        TestProbe<ConnectionCommand> connection = kit.createTestProbe();
-        connect(connection);
-        caughtUp();
-        reestablish(connection);
-        channel.tell(new ChannelCommand.Count(connection.ref(), 1));
-        connection.fishForMessage(SOON, message -> message instanceof ConnectionCommand.Counted
-                ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore());
-        later = Duration.ofMinutes(1);
-        channel.tell(new ChannelCommand.Tell(new Command.OfferHtlc(new Offer(new Origin.Local(CHANNEL_ID, 1), 0,
-                10_000_000, CHANNEL_ID, 700, Bytes.wrap(new byte[UpdateAddHtlc.ONION_SIZE])))));
-        assertThat(sent(connection)).isInstanceOf(UpdateAddHtlc.class);
-        connection.expectMessageClass(ConnectionCommand.Counted.class, SOON);
-        connection.expectMessage(SOON, new ConnectionCommand.AskPeer(channel));
-        channel.tell(new ChannelCommand.PeerIsThere(connection.ref()));
-        assertThat(sent(connection)).isInstanceOf(CommitmentSigned.class);
-    }
-
-    /** It has to be repeated when it got lost, and LDK closes for it where fees have risen meanwhile. */
-    @Test
-    void aLowerFeeRateIsSignedOnlyForAPeerThatWasHeardJustNow() {
-        TestProbe<ConnectionCommand> connection = kit.createTestProbe();
-        connect(connection);
-        caughtUp();
-        reestablish(connection);
-        channel.tell(new ChannelCommand.Tell(new Command.ChangeFeerate(FEERATE_PER_KW / 2)));
-        Message next = sent(connection);
-        while (!(next instanceof UpdateFee)) {
-            next = sent(connection);
-        }
-        later = Duration.ofSeconds(5);
-        channel.tell(new ChannelCommand.Tell(new Command.Sign()));
-        connection.expectMessageClass(ConnectionCommand.Counted.class, SOON);
-        connection.expectMessage(SOON, new ConnectionCommand.AskPeer(channel));
-        channel.tell(new ChannelCommand.PeerIsThere(connection.ref()));
-        assertThat(sent(connection)).isInstanceOf(CommitmentSigned.class);
     }
 
     /** Another process may keep the wallet, and with it the reserve for this channel's end. */

@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.driver.ChannelDriver.Action;
 import lnhub.protocol.channel.fsm.Channel;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.Records;
+import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.wire.ChannelMessage;
@@ -23,8 +26,11 @@ final class DrivenEnd {
     /** Each action so far: "store" and its events, "ask" and its requests, "send" and its message. */
     final List<String> log = new ArrayList<>();
     final List<SignerRequest> requests = new ArrayList<>();
-    /** Those that are no messages. */
+    /** Those that are not in {@link #output}. */
     final List<Effect> effects = new ArrayList<>();
+    /** What connections are told, in order: each message by its type, pings, and what becomes of the new one. */
+    final List<String> output = new ArrayList<>();
+    long wallClockAheadMs;
     boolean signerIsAway;
     boolean busy;
     ChannelDriver driver;
@@ -43,8 +49,11 @@ final class DrivenEnd {
 
     void crash() {
         end.crash();
-        driver = new ChannelDriver(end.state(), Channel::decide, keys -> end.node.context(end.ref, keys),
-                new LocalNodeSigner(end.node.key));
+        driver = new ChannelDriver(end.state(), Channel::decide, this::context, new LocalNodeSigner(end.node.key));
+    }
+
+    private Context context(ChannelPublicKeys keys) {
+        return Records.with(end.node.context(end.ref, keys), "nowMs", end.node.nowMs + wallClockAheadMs);
     }
 
     /** From a recovery to a connection over which both sides have resumed. */
@@ -115,12 +124,16 @@ final class DrivenEnd {
         switch (effect) {
             case Effect.Send(Message message) -> send(message);
             case Effect.SendBinding(Message message) -> send(message);
+            case Effect.Ping ping -> output.add(ping.overNewConnection() ? "ping the new connection" : "ping");
+            case Effect.UseNewConnection _ -> output.add("use the new connection");
+            case Effect.CloseNewConnection _ -> output.add("close the new connection");
             default -> effects.add(effect);
         }
     }
 
     private void send(Message message) {
         log.add("send " + message.getClass().getSimpleName());
+        output.add(message.getClass().getSimpleName());
         end.wire.add(MessageCodec.encode(message));
     }
 

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * A standby lacks only the signature that gave the peer an HTLC. No secret proves that: the peer's numbers are merely
  * ahead, over each connection. Who hears of a refusal pays over another channel, and the peer claims both.
- * This is the second guard: the first, that stalled numbers are not heard at all, is the entity's
- * (StalledConnectionTest).
+ * This is the second guard: the first, that stalled numbers are not heard at all, is the gate's
+ * (ConnectionGateTest).
  */
 class NumbersAheadAfterStalledOnesTest {
     private static final long AMOUNT = 100_000_000;
