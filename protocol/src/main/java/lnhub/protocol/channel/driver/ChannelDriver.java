@@ -145,14 +145,18 @@ public final class ChannelDriver {
         return run;
     }
 
-    /** A signed transaction goes back to the channel, and is stored before any of the effects runs. */
+    /**
+     * A signed transaction goes back to the channel, and is stored before any of the effects runs. Keys that a
+     * command has lacked lead to no {@link Action.Run}: the host would judge the state before that command, and end a
+     * closed channel that is being restored.
+     */
     public void answered(ChannelState state, List<SignerAnswer> answers) {
         answers.forEach(keys::learn);
         effects = Optional.of(Signing.signed(effects.orElseThrow(), answers, nodeSigner, (asked, signed) -> {
             ChannelState now = unstored.isEmpty() ? state
                     : unstored.getLast().decision.appliedTo(unstored.getLast().before);
             return take(now, Channel.signed(now, asked, signed, link, contexts.apply(keys))).effects();
-        }));
+        })).filter(due -> !due.isEmpty() || !isUndecided);
     }
 
     private void decideNext(ChannelState state, boolean busy) {

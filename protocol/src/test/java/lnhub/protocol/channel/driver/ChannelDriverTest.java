@@ -159,6 +159,19 @@ class ChannelDriverTest {
     }
 
     @Test
+    void theHostRunsNothingBetweenAKeyRequestAndTheCommandThatLackedTheKey() {
+        bob.crash();
+        bob.run();
+        bob.driver.submit(new Command.ForceClose("why"));
+
+        var ask = (ChannelDriver.Action.AskSigner) bob.driver.next(bob.state(), false);
+        assertThat(ask.requests()).allMatch(SignerRequest.GetPoint.class::isInstance);
+        bob.driver.answered(bob.state(), pair.bob.node.signer(pair.bob.ref).answer(ask.requests()));
+
+        assertThat(bob.driver.next(bob.state(), false)).isInstanceOf(ChannelDriver.Action.Store.class);
+    }
+
+    @Test
     void afterACrashItAsksForTheSame() {
         aliceAddsAndSigns(1);
         List<SignerRequest> before = List.copyOf(bob.requests);
