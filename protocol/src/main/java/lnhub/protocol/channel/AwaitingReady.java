@@ -11,11 +11,6 @@ public record AwaitingReady(Funded funded) implements Live {
     }
 
     @Override
-    public boolean mayForwardLater() {
-        return true;
-    }
-
-    @Override
     public ChannelState applyHere(Event event) {
         return switch (event) {
             case Event.FundingConfirmed confirmed -> next(funded.confirmed(confirmed.shortChannelId()));

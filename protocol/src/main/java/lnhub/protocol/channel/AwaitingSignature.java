@@ -13,11 +13,6 @@ public record AwaitingSignature(Funded funded) implements Live {
     }
 
     @Override
-    public boolean mayForwardLater() {
-        return true;
-    }
-
-    @Override
     public ChannelState applyHere(Event event) {
         return switch (event) {
             case Event.FundingSignedReceived signed ->

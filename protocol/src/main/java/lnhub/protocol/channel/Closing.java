@@ -2,11 +2,8 @@ package lnhub.protocol.channel;
 
 import java.util.Optional;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
-import lnhub.protocol.wire.ChannelMessage;
-import lnhub.protocol.wire.ChannelReestablish;
 
 /**
  * A mutual close is signed by both and published; it waits to be confirmed, and is then {@link OnChain}.
@@ -22,19 +19,6 @@ public record Closing(Funded funded, Bytes transaction, boolean lost) implements
     @Override
     public Live with(Funded funded) {
         return new Closing(funded, transaction, lost);
-    }
-
-    @Override
-    public boolean mayForwardLater() {
-        return false;
-    }
-
-    /** No commitment is signed from here on, but an older database comes here by finding the close in the mempool. */
-    @Override
-    public Optional<Command> lossProvedBy(ChannelMessage message, ChannelPublicKeys keys) {
-        return message instanceof ChannelReestablish theirs
-                && ReestablishNumbers.provesLoss(funded.commitments(), theirs, keys)
-                ? Optional.of(new Command.FromPeer(theirs)) : Optional.empty();
     }
 
     public boolean paysMore(Bytes other) {

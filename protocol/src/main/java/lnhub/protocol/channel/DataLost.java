@@ -23,11 +23,6 @@ public record DataLost(Funded funded, String reason, Optional<Bytes> close) impl
     }
 
     @Override
-    public boolean mayForwardLater() {
-        return false;
-    }
-
-    @Override
     public ChannelState applyHere(Event event) {
         return switch (event) {
             case Event.ChannelReadyReceived ready -> with(funded.remoteReady(ready));

@@ -7,17 +7,6 @@ public record NegotiatingClose(Funded funded) implements Live {
         return new NegotiatingClose(funded);
     }
 
-    @Override
-    public boolean mayForwardLater() {
-        return false;
-    }
-
-    /** A change of the feerate that crossed a shutdown may still be signed. */
-    @Override
-    public boolean maySignLater() {
-        return true;
-    }
-
     /** Whether the peer has a signature of ours for a close: it may have published that, and its answer be lost. */
     public static boolean mayBePublished(Live state, Link link) {
         return state instanceof NegotiatingClose && link.chain().spend().isEmpty()

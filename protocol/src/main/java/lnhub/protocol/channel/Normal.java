@@ -31,11 +31,6 @@ public record Normal(Funded funded) implements Live {
         return new Normal(funded.with(commitments));
     }
 
-    @Override
-    public boolean mayForwardLater() {
-        return true;
-    }
-
     /** Whether a block at this height means nothing to it, fee rates apart: no HTLC waits, no announcement is due. */
     boolean isAtRest(int height, ChannelPolicy policy) {
         return funded.commitments().isQuiet() && !funded.isShuttingDown() && funded.splices().areAtRest()

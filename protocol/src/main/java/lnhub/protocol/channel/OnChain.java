@@ -8,12 +8,9 @@ import lnhub.protocol.claims.ChainFacts;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.PublishedClaim;
-import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
-import lnhub.protocol.wire.ChannelMessage;
-import lnhub.protocol.wire.ChannelReestablish;
 
 /**
  * The channel ends on chain (BOLT 5): we have published our commitment, or the funding output was spent by another
@@ -151,19 +148,6 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
 
     private OnChain with(ChainFacts facts, List<PublishedClaim> claims) {
         return new OnChain(funded, transaction, reason, lost, facts, resolved, failed, claims);
-    }
-
-    @Override
-    public boolean mayForwardLater() {
-        return false;
-    }
-
-    /** Nothing is signed from here on, but what was closed may have been an old state: see {@link #answer}. */
-    @Override
-    public Optional<Command> lossProvedBy(ChannelMessage message, ChannelPublicKeys keys) {
-        return !lost && message instanceof ChannelReestablish theirs
-                && ReestablishNumbers.provesLoss(funded.commitments(), theirs, keys)
-                ? Optional.of(new Command.FromPeer(theirs)) : Optional.empty();
     }
 
     @Override
