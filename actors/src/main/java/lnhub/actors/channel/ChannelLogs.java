@@ -5,14 +5,12 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Props;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.BiConsumer;
 import javax.sql.DataSource;
 import lnhub.actors.DistinctMailbox;
 import lnhub.persistence.tables.ForwardingHistory;
 import lnhub.persistence.tables.RevokedHtlcs;
 import lnhub.protocol.channel.Command;
-import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.units.ChannelRef;
 
 /** What channels write into tables of their own; each is told when that is done. */
@@ -33,26 +31,7 @@ public final class ChannelLogs {
 
     public static ActorRef<RevokedLog.Message> revoked(ActorSystem<?> system, DataSource database,
             BiConsumer<ChannelRef, Command> channels) {
-        return system.systemActorOf(RevokedLog.create(new RevokedHtlcs(database), new RevokedLog.Answers() {
-            @Override
-            public void stored(ChannelRef channel, long nextIndex) {
-                channels.accept(channel, new Command.RevokedStored(nextIndex));
-            }
-
-            @Override
-            public void loaded(ChannelRef channel, long commitmentNumber, List<RevokedHtlc> records) {
-                channels.accept(channel, new Command.RevokedHtlcsFound(commitmentNumber, records));
-            }
-
-            @Override
-            public void pruned(ChannelRef channel, long belowNumber) {
-                channels.accept(channel, new Command.RevokedPruned(belowNumber));
-            }
-
-            @Override
-            public void forgotten(ChannelRef channel) {
-                channels.accept(channel, new Command.RevokedForgotten());
-            }
-        }, RETRY), "revoked-log", DISTINCT);
+        return system.systemActorOf(RevokedLog.create(new RevokedHtlcs(database), channels, RETRY), "revoked-log",
+                DISTINCT);
     }
 }

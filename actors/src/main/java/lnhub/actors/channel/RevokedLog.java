@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import lnhub.persistence.tables.RevokedHtlcs;
+import lnhub.protocol.channel.Command;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.units.ChannelRef;
 import org.slf4j.Logger;
@@ -34,7 +36,7 @@ public final class RevokedLog extends AbstractBehavior<RevokedLog.Message> {
     }
 
     /**
-     * To be repeated until {@link Answers#stored}.
+     * To be repeated until {@link Command.RevokedStored}.
      *
      * @param firstIndex the number of the first of the records in its channel, which never changes
      * @param records 1 to {@value RevokedHtlcs#MAX_RECORDS}
@@ -45,15 +47,18 @@ public final class RevokedLog extends AbstractBehavior<RevokedLog.Message> {
         }
     }
 
-    /** After a breach: what that commitment of the peer contained, as far as it is stored. */
+    /** After a breach: what that commitment of the peer contained, as far as stored, in the channel's order. */
     public record Load(ChannelRef channel, long commitmentNumber) implements Message {
     }
 
-    /** The channel is closed and buried and stores nothing any more. To be repeated until {@link Answers#forgotten}. */
+    /**
+     * The channel is closed and buried and stores nothing any more. To be repeated until
+     * {@link Command.RevokedForgotten}: then the deletion will happen, whatever stops or fails.
+     */
     public record Forget(ChannelRef channel) implements Message {
     }
 
-    /** A splice is buried. To be repeated until {@link Answers#pruned}. */
+    /** A splice is buried. To be repeated until {@link Command.RevokedPruned}. */
     public record Prune(ChannelRef channel, long belowNumber) implements Message {
     }
 
@@ -63,22 +68,8 @@ public final class RevokedLog extends AbstractBehavior<RevokedLog.Message> {
     private record Sweep() implements Message {
     }
 
-    /** What the channels are told, each after the commit. Called by the log's thread. */
-    public interface Answers {
-        /** @param nextIndex the one after the last record of the chunk */
-        void stored(ChannelRef channel, long nextIndex);
-
-        /** @param records in the order in which the channel numbered them */
-        void loaded(ChannelRef channel, long commitmentNumber, List<RevokedHtlc> records);
-
-        /** The deletion will happen, whatever stops or fails. */
-        void forgotten(ChannelRef channel);
-
-        void pruned(ChannelRef channel, long belowNumber);
-    }
-
     private final RevokedHtlcs revoked;
-    private final Answers answers;
+    private final BiConsumer<ChannelRef, Command> channels;
     private final Duration retry;
     private final TimerScheduler<Message> timers;
     /** Whether a sweep is in the mailbox or waits for its timer: there is never more than one. */
@@ -86,17 +77,21 @@ public final class RevokedLog extends AbstractBehavior<RevokedLog.Message> {
     /** What is being deleted slice by slice: a channel asks again meanwhile. */
     private final Set<Prune> pruning = new HashSet<>();
 
-    /** @param retry how long after a failure a deletion is tried again */
-    public static Behavior<Message> create(RevokedHtlcs revoked, Answers answers, Duration retry) {
+    /**
+     * @param channels gets the answers, each after its commit, on the log's thread
+     * @param retry how long after a failure a deletion is tried again
+     */
+    public static Behavior<Message> create(RevokedHtlcs revoked, BiConsumer<ChannelRef, Command> channels,
+            Duration retry) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers ->
-                new RevokedLog(revoked, answers, retry, context, timers)));
+                new RevokedLog(revoked, channels, retry, context, timers)));
     }
 
-    private RevokedLog(RevokedHtlcs revoked, Answers answers, Duration retry, ActorContext<Message> context,
-            TimerScheduler<Message> timers) {
+    private RevokedLog(RevokedHtlcs revoked, BiConsumer<ChannelRef, Command> channels, Duration retry,
+            ActorContext<Message> context, TimerScheduler<Message> timers) {
         super(context);
         this.revoked = revoked;
-        this.answers = answers;
+        this.channels = channels;
         this.retry = retry;
         this.timers = timers;
         startSweeping();
@@ -112,8 +107,8 @@ public final class RevokedLog extends AbstractBehavior<RevokedLog.Message> {
         try {
             switch (message) {
                 case Store store -> store(store);
-                case Load load -> answers.loaded(load.channel(), load.commitmentNumber(),
-                        revoked.load(load.channel().value(), load.commitmentNumber()));
+                case Load load -> channels.accept(load.channel(), new Command.RevokedHtlcsFound(load.commitmentNumber(),
+                        revoked.load(load.channel().value(), load.commitmentNumber())));
                 case Forget forget -> forget(forget.channel());
                 case Prune prune when pruning.add(prune) -> prune(new PruneSlice(prune, 0));
                 case Prune _ -> { }
@@ -128,12 +123,12 @@ public final class RevokedLog extends AbstractBehavior<RevokedLog.Message> {
 
     private void store(Store store) throws SQLException {
         revoked.store(store.channel().value(), store.firstIndex(), store.records());
-        answers.stored(store.channel(), store.firstIndex() + store.records().size());
+        channels.accept(store.channel(), new Command.RevokedStored(store.firstIndex() + store.records().size()));
     }
 
     private void forget(ChannelRef channel) throws SQLException {
         revoked.forget(channel.value());
-        answers.forgotten(channel);
+        channels.accept(channel, new Command.RevokedForgotten());
         startSweeping();
     }
 
@@ -142,7 +137,7 @@ public final class RevokedLog extends AbstractBehavior<RevokedLog.Message> {
         revoked.prune(asked.channel().value(), asked.belowNumber(), slice.fromIndex(), SLICE).ifPresentOrElse(
                 next -> getContext().getSelf().tell(new PruneSlice(asked, next)), () -> {
                     pruning.remove(asked);
-                    answers.pruned(asked.channel(), asked.belowNumber());
+                    channels.accept(asked.channel(), new Command.RevokedPruned(asked.belowNumber()));
                 });
     }
 

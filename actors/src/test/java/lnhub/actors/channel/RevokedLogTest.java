@@ -21,6 +21,7 @@ import lnhub.persistence.tables.PlantedFaults;
 import lnhub.persistence.tables.RevokedHtlcs;
 import lnhub.persistence.tables.RevokedTraffic;
 import lnhub.persistence.tables.Schema;
+import lnhub.protocol.channel.Command;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -60,32 +61,16 @@ class RevokedLogTest {
     private record Forgotten(ChannelRef channel) {
     }
 
-    private final RevokedLog.Answers answers = new RevokedLog.Answers() {
-        @Override
-        public void stored(ChannelRef channel, long nextIndex) {
-            tell(new Stored(channel, nextIndex));
-        }
-
-        @Override
-        public void loaded(ChannelRef channel, long commitmentNumber, List<RevokedHtlc> records) {
-            tell(new Loaded(channel, commitmentNumber, records));
-        }
-
-        @Override
-        public void pruned(ChannelRef channel, long belowNumber) {
-            throw new AssertionError("nothing is pruned here");
-        }
-
-        @Override
-        public void forgotten(ChannelRef channel) {
-            tell(new Forgotten(channel));
-        }
-
-        private void tell(Object answer) {
-            reaction.accept(answer);
-            told.ref().tell(answer);
-        }
-    };
+    private void answer(ChannelRef channel, Command command) {
+        Object answer = switch (command) {
+            case Command.RevokedStored stored -> new Stored(channel, stored.upTo());
+            case Command.RevokedHtlcsFound found -> new Loaded(channel, found.commitmentNumber(), found.htlcs());
+            case Command.RevokedForgotten _ -> new Forgotten(channel);
+            default -> throw new AssertionError("nothing is pruned here");
+        };
+        reaction.accept(answer);
+        told.ref().tell(answer);
+    }
 
     @BeforeEach
     void open() throws SQLException {
@@ -110,7 +95,7 @@ class RevokedLogTest {
 
     /** Returns when the log has looked for what was left over. */
     private void start() {
-        log = KIT.spawn(RevokedLog.create(revoked, answers, Duration.ofMillis(20)));
+        log = KIT.spawn(RevokedLog.create(revoked, this::answer, Duration.ofMillis(20)));
         for (int turn = 0; turn < 2; turn++) {
             log.tell(new RevokedLog.Load(OTHER, 0));
             told.expectMessage(new Loaded(OTHER, 0, List.of()));
