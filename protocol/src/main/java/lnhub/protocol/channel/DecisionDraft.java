@@ -42,23 +42,16 @@ public final class DecisionDraft {
     }
 
     public Decision decision() {
-        return events.isEmpty() ? new Decision.Unrecorded(link, effects)
-                : new Decision.Recorded(link, events, allEffects());
-    }
-
-    private List<Effect> allEffects() {
+        if (events.isEmpty()) {
+            return new Decision.Unrecorded(link, effects);
+        }
         List<Effect> all = new ArrayList<>(binding);
         all.addAll(effects);
-        return all;
+        return new Decision.Recorded(link, events, all);
     }
 
     /** With the event that explains binding effects: those come before the draft's own, event and effects alike. */
     public Decision decision(Event first, List<Effect.Binding> binding) {
-        List<Event> allEvents = new ArrayList<>(events.size() + 1);
-        allEvents.add(first);
-        allEvents.addAll(events);
-        List<Effect> effects = new ArrayList<>(binding);
-        effects.addAll(allEffects());
-        return new Decision.Recorded(link, allEvents, effects);
+        return new Decision.Recorded(link, List.of(first), List.copyOf(binding)).and(decision());
     }
 }

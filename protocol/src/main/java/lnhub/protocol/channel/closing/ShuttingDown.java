@@ -81,15 +81,12 @@ public final class ShuttingDown {
     }
 
     /** Over a new connection a shutdown is said again (BOLT 2, "Message Retransmission"), or for the first time. */
-    public static Link repeat(Funded funded, Link link, List<Effect.Unbinding> effects) {
-        if (funded.localShutdown().isEmpty()) {
-            return link;
+    public static void repeat(Funded funded, DecisionDraft draft) {
+        if (hasNoHtlcsLeft(funded, draft.link())) {
+            draft.effect(message(funded));
+        } else if (funded.localShutdown().isPresent()) {
+            draft.link(draft.link().shutdown(Link.ShutdownDue.SOON));
         }
-        if (!hasNoHtlcsLeft(funded, link)) {
-            return link.shutdown(Link.ShutdownDue.SOON);
-        }
-        effects.add(message(funded));
-        return link;
     }
 
     public static void sayIfDue(Live state, DecisionDraft draft) {

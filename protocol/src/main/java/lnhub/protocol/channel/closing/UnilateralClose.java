@@ -216,7 +216,7 @@ public final class UnilateralClose {
         draft.bind(new Event.ForceCloseStarted(reason, transaction), new Effect.SignBinding(ours));
         draft.effect(new Effect.Answer(
                 new Effect.Outcome.ClosePublished(ChainTransaction.parse(transaction).txid())));
-        Disconnection.drop(state, link, draft);
+        Disconnection.drop(state, link, false, draft);
         return begin(state, link, draft, context);
     }
 

@@ -28,13 +28,8 @@ public final class Disconnection {
 
     public static DecisionDraft dropped(Live state, Link link) {
         DecisionDraft draft = new DecisionDraft(link.disconnected());
-        drop(state, link, draft);
-        return draft;
-    }
-
-    /** What was only proposed on this connection. */
-    public static void drop(Live state, Link link, DecisionDraft draft) {
         drop(state, link, false, draft);
+        return draft;
     }
 
     /** @param lost then no offer is refused: the peer may hold it by a commitment that we have forgotten */

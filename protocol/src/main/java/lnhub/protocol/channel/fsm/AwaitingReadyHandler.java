@@ -1,6 +1,5 @@
 package lnhub.protocol.channel.fsm;
 
-import java.util.List;
 import lnhub.protocol.channel.AwaitingReady;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
@@ -47,11 +46,11 @@ record AwaitingReadyHandler(AwaitingReady state) implements LiveHandler {
     }
 
     @Override
-    public Decision resumed(Link link, List<Effect.Unbinding> effects, Context context) {
+    public Decision resumed(DecisionDraft draft, Context context) {
         // To a peer that has our channel_ready the channel may be open, and have HTLCs.
-        DecisionDraft draft = new DecisionDraft(
-                funded().localReady() ? EarlyShutdown.expect(funded(), link) : link);
-        effects.forEach(draft::effect);
+        if (funded().localReady()) {
+            draft.link(EarlyShutdown.expect(funded(), draft.link()));
+        }
         funded().missingTx(draft.link()).ifPresent(tx -> draft.effect(new Effect.PublishAgain(tx)));
         return ShuttingDown.finish(state, draft, context);
     }

@@ -1,6 +1,5 @@
 package lnhub.protocol.channel.fsm;
 
-import java.util.List;
 import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
@@ -93,12 +92,10 @@ record ClosingHandler(Closing state) implements LiveHandler {
     }
 
     @Override
-    public Decision resumed(Link link, List<Effect.Unbinding> effects, Context context) {
-        DecisionDraft draft = new DecisionDraft(link);
-        effects.forEach(draft::effect);
+    public Decision resumed(DecisionDraft draft, Context context) {
         watch(draft);
         Forwarding.repeatDebts(state, draft, context);
-        if (SimpleClose.isNegotiated(link)) {
+        if (SimpleClose.isNegotiated(draft.link())) {
             // What is due is proposed after the peer's shutdown, which has its latest script.
             return draft.decision();
         }

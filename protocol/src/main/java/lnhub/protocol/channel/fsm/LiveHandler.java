@@ -1,6 +1,5 @@
 package lnhub.protocol.channel.fsm;
 
-import java.util.List;
 import lnhub.protocol.channel.AwaitingReady;
 import lnhub.protocol.channel.AwaitingSignature;
 import lnhub.protocol.channel.Closing;
@@ -102,10 +101,8 @@ interface LiveHandler extends StateHandler {
                 : link.with(link.acks().storingRevoked(upTo)));
     }
 
-    /** The peer's channel_reestablish fits: messages may flow again. @param effects what is sent again, first */
-    default Decision resumed(Link link, List<Effect.Unbinding> effects, Context context) {
-        DecisionDraft draft = new DecisionDraft(link);
-        effects.forEach(draft::effect);
+    /** The peer's channel_reestablish fits: messages may flow again. @param draft has what is sent again, first */
+    default Decision resumed(DecisionDraft draft, Context context) {
         Forwarding.repeatDebts(state(), draft, context);
         return draft.decision();
     }

@@ -178,9 +178,8 @@ record NormalHandler(Normal state) implements LiveHandler {
     }
 
     @Override
-    public Decision resumed(Link link, List<Effect.Unbinding> effects, Context context) {
-        DecisionDraft draft = new DecisionDraft(EarlyShutdown.expect(funded(), link));
-        effects.forEach(draft::effect);
+    public Decision resumed(DecisionDraft draft, Context context) {
+        draft.link(EarlyShutdown.expect(funded(), draft.link()));
         Forwarding.proposeAgain(state, draft, context);
         Forwarding.repeatDebts(state, draft, context);
         Announcing.announce(state, draft, context);

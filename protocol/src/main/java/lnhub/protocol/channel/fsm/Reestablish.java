@@ -1,6 +1,5 @@
 package lnhub.protocol.channel.fsm;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -160,31 +159,29 @@ final class Reestablish {
     private static Decision retransmit(Live state, Link link, ChannelReestablish theirs,
             ReestablishNumbers.Resume resume, Context context) {
         Commitments commitments = state.funded().commitments();
-        List<Effect.Unbinding> effects = new ArrayList<>();
+        Link.Phase phase = TemporaryErrors.mayBeBorked(link, resume) ? Link.Phase.UNPROVEN : Link.Phase.RESUMED;
+        DecisionDraft draft = new DecisionDraft(link.resumed(phase));
         boolean unused = theirs.nextCommitmentNumber() == 1 && commitments.localNumber() == 0
                 && !SpliceReestablish.hasSpliced(state, theirs);
         if (unused && state.funded().localReady() || mayLackAlias(state, link)) {
-            effects.add(new Effect.Send(Readiness.channelReady(commitments.params(), link, context.keys())));
+            draft.effect(new Effect.Send(Readiness.channelReady(commitments.params(), link, context.keys())));
         }
         // Who has negotiated a close cannot read it any more, see ShuttingDown.hasNoHtlcsLeft. But a funder whose
         // update_fee has crossed our shutdown waits for it.
         boolean negotiated = state instanceof Closing || state instanceof NegotiatingClose
                 && commitments.offered().isEmpty() && (commitments.params().funder() || commitments.fees().isEmpty());
-        boolean resendCommitment = resume.resendCommitment() && !negotiated;
-        if (resume.resendRevocation() && resendCommitment && commitments.commitmentSentLast()) {
-            effects.add(lastRevocation(commitments));
-            resendCommitment(commitments, effects);
-        } else {
-            if (resendCommitment) {
-                resendCommitment(commitments, effects);
-            }
-            if (resume.resendRevocation()) {
-                effects.add(lastRevocation(commitments));
-            }
+        boolean revocationFirst = resume.resendRevocation() && commitments.commitmentSentLast();
+        if (revocationFirst) {
+            draft.effect(lastRevocation(commitments));
         }
-        Link.Phase phase = TemporaryErrors.mayBeBorked(link, resume) ? Link.Phase.UNPROVEN : Link.Phase.RESUMED;
-        return LiveHandler.of(state).resumed(ShuttingDown.repeat(state.funded(), link.resumed(phase), effects), effects,
-                context);
+        if (resume.resendCommitment() && !negotiated) {
+            resendCommitment(commitments, draft);
+        }
+        if (resume.resendRevocation() && !revocationFirst) {
+            draft.effect(lastRevocation(commitments));
+        }
+        ShuttingDown.repeat(state.funded(), draft);
+        return LiveHandler.of(state).resumed(draft, context);
     }
 
     /**
@@ -196,17 +193,17 @@ final class Reestablish {
                 && link.has(Features.SCID_ALIAS) && !link.quiescence().isActive();
     }
 
-    private static void resendCommitment(Commitments commitments, List<Effect.Unbinding> effects) {
+    private static void resendCommitment(Commitments commitments, DecisionDraft draft) {
         List<Update> updates = commitments.unacked();
         Optional<Update> rate = updates.stream().filter(Update.Fee.class::isInstance).reduce((first, last) -> last);
         for (Update update : removalsFirst(updates)) {
             // Only the last rate counts, and peers part from us, or close, for one that we had to take back.
             if (!(update instanceof Update.Fee) || update == rate.orElseThrow()) {
-                effects.add(new Effect.Send(update.toMessage(commitments.params().channelId())));
+                draft.effect(new Effect.Send(update.toMessage(commitments.params().channelId())));
             }
         }
-        CommitmentTransactions.startBatch(commitments).map(Effect.Send::new).ifPresent(effects::add);
-        CommitmentTransactions.batch(commitments, View.REMOTE_SIGNED).forEach(it -> effects.add(new Effect.Sign(it)));
+        CommitmentTransactions.startBatch(commitments).map(Effect.Send::new).ifPresent(draft::effect);
+        CommitmentTransactions.batch(commitments, View.REMOTE_SIGNED).forEach(it -> draft.effect(new Effect.Sign(it)));
     }
 
     /**
