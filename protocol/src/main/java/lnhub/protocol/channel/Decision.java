@@ -53,6 +53,11 @@ public sealed interface Decision {
         return new Unrecorded(link, List.of(effects));
     }
 
+    /** Whoever waits is answered that it cannot be done. */
+    static Decision refused(Link link, String reason) {
+        return of(link, new Effect.Answer(new Effect.Outcome.Refused(reason)));
+    }
+
     static Decision recorded(Link link, Event event, Effect... effects) {
         return new Recorded(link, List.of(event), List.of(effects));
     }

@@ -38,7 +38,7 @@ public final class ShuttingDown {
         Funded funded = state.funded();
         Optional<String> undeliverable = close.deliveryScript().flatMap(funded::whyNotDeliveredTo);
         if (undeliverable.isPresent()) {
-            return Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(undeliverable.get())));
+            return Decision.refused(link, undeliverable.get());
         }
         if (funded.localShutdown().isPresent()) {
             return close.highestPerKw().isEmpty() || close.highestPerKw().equals(funded.highestClosingPerKw())
@@ -46,18 +46,17 @@ public final class ShuttingDown {
                             funded.localShutdown().orElseThrow(), close.highestPerKw(), funded.chosenClosingPerKw()));
         }
         if (funded.splices().unlocked().isPresent() || link.quiescence().isActive()) {
-            return Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(
-                    "the channel is being spliced; close it when the splice is locked, or with force")));
+            return Decision.refused(link,
+                    "the channel is being spliced; close it when the splice is locked, or with force");
         }
         if (!link.isUp()) {
-            return Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(
-                    "the peer is not connected; close with force, or wait for it")));
+            return Decision.refused(link, "the peer is not connected; close with force, or wait for it");
         }
         DecisionDraft draft = new DecisionDraft(link);
         Live decided = decide(state, close, draft);
         Optional<String> tooDear = whyNotPaid(decided.funded(), link, context);
         if (tooDear.isPresent()) {
-            return Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(tooDear.get())));
+            return Decision.refused(link, tooDear.get());
         }
         sayIfDue(decided, draft);
         return draft.decision();

@@ -117,7 +117,7 @@ public record SimpleClose(Live state) {
         return close.deliveryScript().flatMap(funded()::whyNotDeliveredTo).or(() -> whyNotProposed(link))
                 .or(() -> terms().budget().whyNotPaid(close.feeratePerKw().orElseThrow()))
                 .or(() -> raised.whyNotPaid(feeSat, context))
-                .map(why -> Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(why))))
+                .map(why -> Decision.refused(link, why))
                 .orElseGet(() -> Decision.recorded(link, decided).and(raised.propose(feeSat, link, context)));
     }
 

@@ -190,13 +190,10 @@ public final class UnilateralClose {
     static Decision close(Live state, Link link, Context context, String reason) {
         return switch (state) {
             case AwaitingSignature awaiting -> new FundingSignature(awaiting).abandon(link, reason);
-            case Closing closing -> Decision.none(link);
-            case OnChain onChain -> Decision.none(link);
-            case DataLost lost -> Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(
-                    "our commitment may be revoked: only the peer can close this channel")));
-            case AwaitingReady ready -> forceClose(ready, link, context, reason);
-            case Normal normal -> forceClose(normal, link, context, reason);
-            case NegotiatingClose negotiating -> forceClose(negotiating, link, context, reason);
+            case Closing _, OnChain _ -> Decision.none(link);
+            case DataLost _ ->
+                    Decision.refused(link, "our commitment may be revoked: only the peer can close this channel");
+            case AwaitingReady _, Normal _, NegotiatingClose _ -> forceClose(state, link, context, reason);
         };
     }
 

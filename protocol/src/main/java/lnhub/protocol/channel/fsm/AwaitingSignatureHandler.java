@@ -24,9 +24,8 @@ record AwaitingSignatureHandler(AwaitingSignature state) implements LiveHandler 
             return restarted(command, link, context);
         }
         return switch (command) {
-            case Command.Disconnected disconnected ->
+            case Command.Disconnected _, Command.Connected _ ->
                     opening().abandon(link, "the peer disconnected before funding_signed");
-            case Command.Connected connected -> opening().abandon(link, "the peer disconnected before funding_signed");
             case Command.GiveUpOpening late -> opening().abandon(link, late.reason());
             case Command.FundingWithdrawn gone when funded().fundingTx().isEmpty() ->
                     opening().abandon(link, gone.reason());
@@ -52,7 +51,6 @@ record AwaitingSignatureHandler(AwaitingSignature state) implements LiveHandler 
             // The link does not know of a connection that there may be: the peer is asked over the next one.
             case Command.FundingDeep deep ->
                     Decision.then(lostBefore(deep, link, context), new Effect.Disconnect(LOST));
-            case Command.CaughtUp searched -> opening().findFunding(link);
             // Somebody else publishes it, and does so later where he was told of a signature that is lost now.
             case Command.FundingFound notYet when funded().fundingTx().isEmpty() -> Decision.none(link);
             case Command.FundingFound nowhere -> opening().neverFunded(link);
@@ -61,14 +59,11 @@ record AwaitingSignatureHandler(AwaitingSignature state) implements LiveHandler 
                     && !link.knowsAllBlocks(context.blockHeight(), context) -> Decision.none(link);
             case Command.FundingWithdrawn gone when funded().fundingTx().isEmpty() ->
                     opening().abandon(link, gone.reason());
-            case Command.PayDebts debts -> opening().findFunding(link);
             case Command.Connected connected when funded().fundingTx().isEmpty() ->
                     opening().findFunding(link.connected(Link.Phase.DOWN, connected.features()));
             case Command.FromPeer first when link.isSilent() -> answerOnce(first, link, context);
-            case Command.Connected connected -> opening().findFunding(link);
-            case Command.Disconnected disconnected -> opening().findFunding(link);
-            case Command.PeerError error -> opening().findFunding(link);
-            case Command.ForceClose close -> opening().findFunding(link);
+            case Command.CaughtUp _, Command.PayDebts _, Command.Connected _, Command.Disconnected _,
+                    Command.PeerError _, Command.ForceClose _ -> opening().findFunding(link);
             default -> LiveHandler.super.decide(command, link, context);
         };
     }

@@ -39,8 +39,8 @@ record ClosedHandler(Closed state) implements StateHandler {
             case Command.FromPeer message when message.message() instanceof ChannelReestablish -> Decision.of(link,
                     new Effect.Send(ErrorMessage.of(state.params().channelId(), "the channel is closed")));
             case Command.Restore backup when state.mayBeFunded() -> restore(backup, link, context);
-            case Command.Close close -> refused(link);
-            case Command.ForceClose _, Command.Splice _ -> refused(link);
+            case Command.Close _, Command.ForceClose _, Command.Splice _ ->
+                    Decision.refused(link, "the channel is closed: " + state.how());
             default -> Decision.none(link);
         };
     }
@@ -58,11 +58,6 @@ record ClosedHandler(Closed state) implements StateHandler {
                 new Command.Restore(state.params(), state.funding(), ours.place(), ours.openedAtHeight()), link);
         return restored.and(
                 Decision.recorded(restored.link(), new Event.ClosingAgreed(signed), new Effect.PublishTx(signed)));
-    }
-
-    private Decision refused(Link link) {
-        return Decision.of(link,
-                new Effect.Answer(new Effect.Outcome.Refused("the channel is closed: " + state.how())));
     }
 
     private Decision settled(Command.SettleAcked acked, Link link) {

@@ -25,8 +25,8 @@ import lnhub.protocol.wire.Shutdown;
 
 /** Commands for a channel whose mutual close waits for a block. */
 record ClosingHandler(Closing state) implements LiveHandler {
-    private static final Effect.Outcome LOST = new Effect.Outcome.Refused(
-            "our commitment may be revoked: pay for the mutual close (bumpforceclosefee), or wait for it");
+    private static final String LOST =
+            "our commitment may be revoked: pay for the mutual close (bumpforceclosefee), or wait for it";
 
     @Override
     public Decision decide(Command command, Link link, Context context) {
@@ -60,7 +60,7 @@ record ClosingHandler(Closing state) implements LiveHandler {
                 CloseCpfp waiting = CloseCpfp.inMempool(funded(), link, context).orElse(new CloseCpfp(state));
                 yield Decision.of(link.hastened(haste), waiting.child(link.hastened(haste), context));
             }
-            case Command.ForceClose close when state.lost() -> Decision.of(link, new Effect.Answer(LOST));
+            case Command.ForceClose close when state.lost() -> Decision.refused(link, LOST);
             // What was agreed may pay too little for any mempool: whichever transaction gets into a block ends it.
             case Command.ForceClose close -> UnilateralClose.forceClose(state, link, context, close.reason());
             default -> LiveHandler.super.decide(command, link, context);

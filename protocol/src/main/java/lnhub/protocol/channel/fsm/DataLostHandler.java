@@ -104,9 +104,4 @@ record DataLostHandler(DataLost state) implements LiveHandler {
                         .map(htlc -> new Effect.SettleUpstream(htlc.origin(), OfferedOutcomes.failure(htlc)))
                         .toArray(Effect.Unbinding[]::new));
     }
-
-    @Override
-    public Decision decideHere(Command command, Link link, Context context) {
-        return ignore(command, link);
-    }
 }

@@ -48,7 +48,9 @@ interface LiveHandler extends StateHandler {
     }
 
     /** What only this state does. */
-    Decision decideHere(Command command, Link link, Context context);
+    default Decision decideHere(Command command, Link link, Context context) {
+        return ignore(command, link);
+    }
 
     @Override
     default Decision decide(Command command, Link link, Context context) {
@@ -112,8 +114,7 @@ interface LiveHandler extends StateHandler {
         return switch (command) {
             case Command.FromPeer message -> throw Violation.warn("unexpected message of type "
                     + message.message().type() + " in state " + state().name());
-            case Command.Close _, Command.Splice _ -> Decision.of(link, new Effect.Answer(
-                    new Effect.Outcome.Refused("the channel is in state " + state().name())));
+            case Command.Close _, Command.Splice _ -> Decision.refused(link, "the channel is in state " + state().name());
             default -> Decision.none(link);
         };
     }

@@ -55,7 +55,7 @@ public final class Establishment {
     }
 
     public static Decision gone(Link link, String reason) {
-        return Decision.of(link.with(Optional.empty()), new Effect.Answer(new Effect.Outcome.Refused(reason)));
+        return Decision.refused(link.with(Optional.empty()), reason);
     }
 
     // --- as funder ---

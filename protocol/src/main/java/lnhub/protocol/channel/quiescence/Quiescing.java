@@ -74,8 +74,8 @@ public final class Quiescing {
         if (ours.sent() && (!message.initiator() || state.funded().params().funder())) {
             return Decision.none(link.with(ours.stfuReceived(true)));
         }
-        return Decision.of(link.with(ours.stfuReceived(false).at(new SpliceStep.None())), new Effect.Answer(
-                new Effect.Outcome.Refused("the peer has paused the channel at the same time: try again")));
+        return Decision.refused(link.with(ours.stfuReceived(false).at(new SpliceStep.None())),
+                "the peer has paused the channel at the same time: try again");
     }
 
     /**

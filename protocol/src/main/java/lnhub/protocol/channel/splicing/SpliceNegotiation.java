@@ -64,7 +64,7 @@ record SpliceNegotiation(Normal state, Context context) {
             return Decision.none(link);
         }
         return unavailable(request, link).or(() -> refusal(request, link))
-                .map(why -> Decision.of(link, new Effect.Answer(new Effect.Outcome.Refused(why))))
+                .map(why -> Decision.refused(link, why))
                 .orElseGet(() -> Decision.none(
                         link.with(Quiescence.begun(context.steadyMs(), true, new SpliceStep.Requested(request)))));
     }
