@@ -24,19 +24,7 @@ public record Acks(Set<Long> taken, Set<Origin> paid, Set<Long> stored, Map<Chan
         long revokedStored, StateTrust trust) {
     static final Acks NONE = new Acks(Set.of(), Set.of(), Set.of(), Map.of(), 0, StateTrust.RECOVERED);
 
-    Acks assured(StateTrust by) {
-        return with(trust.atLeast(by));
-    }
-
-    Acks contradicted() {
-        return with(trust.contradicted());
-    }
-
-    Acks overANewConnection() {
-        return with(trust.overANewConnection());
-    }
-
-    private Acks with(StateTrust other) {
+    Acks with(StateTrust other) {
         return new Acks(taken, paid, stored, floors, revokedStored, other);
     }
 

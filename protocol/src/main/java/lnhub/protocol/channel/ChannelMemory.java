@@ -16,7 +16,7 @@ public record ChannelMemory(Acks acks, VolatileChainState chain, Patience patien
 
     /** What the peer has said and proposed over the last connection counts for less, or no more. */
     ChannelMemory overANewConnection() {
-        return new ChannelMemory(acks.overANewConnection(), chain, patience.overANewConnection(),
-                closingFees.connected(), closingProposals.connected());
+        return new ChannelMemory(acks.with(acks.trust().overANewConnection()), chain,
+                patience.overANewConnection(), closingFees.connected(), closingProposals.connected());
     }
 }

@@ -216,16 +216,16 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
 
     public Link connected(Phase phase, Command.PeerFeatures features) {
         Link link = fresh(phase, Optional.of(features), memory.overANewConnection());
-        return phase == Phase.UP ? link.with(acks().assured(StateTrust.SIGNED)) : link;
+        return phase == Phase.UP ? link.with(StateTrust.SIGNED) : link;
     }
 
     public Link resumed(Phase phase) {
-        return with(phase).with(acks().assured(StateTrust.REESTABLISHED));
+        return with(phase).with(trust().atLeast(StateTrust.REESTABLISHED));
     }
 
     /** The peer has signed what we take. */
     public Link accepting() {
-        return with(Phase.UP).with(acks().assured(StateTrust.SIGNED)).with(patience().accepting());
+        return with(Phase.UP).with(StateTrust.SIGNED).with(patience().accepting());
     }
 
     public Link with(Phase phase) {
@@ -255,15 +255,11 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
                 halves.ours()));
     }
 
-    public Link forgettingHalf() {
-        return with(new AnnouncementExchange(Optional.empty(), halves.ours()));
-    }
-
     public Link with(AnnouncementExchange.Ours ours) {
         return with(new AnnouncementExchange(halves.early(), ours));
     }
 
-    private Link with(AnnouncementExchange halves) {
+    public Link with(AnnouncementExchange halves) {
         return new Link(phase, features, updates, shutdown, negotiation, halves, quiescence, memory);
     }
 
@@ -326,6 +322,10 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
         return with(new ChannelMemory(acks, chain(), patience(), closingFees(), closingProposals()));
     }
 
+    private Link with(StateTrust trust) {
+        return with(acks().with(trust));
+    }
+
     public Link with(VolatileChainState chain) {
         return with(new ChannelMemory(acks(), chain, patience(), closingFees(), closingProposals()));
     }
@@ -354,7 +354,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
 
     /** The peer's channel_reestablish does not fit: it may hold HTLCs of which we know nothing. */
     public Link contradicted() {
-        return with(acks().contradicted());
+        return with(trust().contradicted());
     }
 
     public Link awaiting(Optional<Patience.Awaited> answer) {
@@ -375,7 +375,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
             case Command.FundingUnconfirmed gone -> with(chain().unfunded(true));
             case Command.FundingDeep deep -> with(chain().unfunded(false));
             // The last words of a connection have been heard by now.
-            case Command.PayDebts look when !isUp() -> with(acks().overANewConnection());
+            case Command.PayDebts look when !isUp() -> with(trust().overANewConnection());
             default -> this;
         };
     }
@@ -408,10 +408,6 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
         Map<Origin, Integer> more = new HashMap<>(chain().expiring());
         more.merge(origin, height, Math::min);
         return with(chain().with(more));
-    }
-
-    public Link hastened(Command.Hasten haste) {
-        return with(chain().with(haste));
     }
 
     private static List<Update> append(List<Update> updates, Update update) {

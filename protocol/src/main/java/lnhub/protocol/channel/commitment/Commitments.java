@@ -70,22 +70,21 @@ public record Commitments(ChannelParams params, List<Funding> fundings, long loc
     // --- events ---
 
     public Commitments commitmentSent(List<Update> updates) {
-        Commitments next = proposing(updates, List.of()).step(Stage.Step.COMMITMENT_SENT);
+        Commitments next = proposing(updates, List.of()).step(Stage.Step.COMMITMENT_SENT, secrets);
         return next.with(fundings, localNumber, new Remote(remote.number, remote.point, remote.nextPoint, true),
                 updates, true);
     }
 
     public Commitments commitmentReceived(List<Update> updates, Signature signature, List<Signature> htlcSignatures) {
-        Commitments next = proposing(List.of(), updates).step(Stage.Step.COMMITMENT_RECEIVED);
+        Commitments next = proposing(List.of(), updates).step(Stage.Step.COMMITMENT_RECEIVED, secrets);
         return next.with(replacing(funding().signed(signature, htlcSignatures)), localNumber + 1, next.remote, unacked,
                 false);
     }
 
     public Commitments revocationReceived(Bytes32 secret, PublicKey nextPoint) {
-        Commitments next = step(Stage.Step.REVOCATION_RECEIVED)
-                .with(fundings, localNumber, new Remote(remote.number + 1, remote.nextPoint, nextPoint, false),
-                        List.of(), commitmentSentLast);
-        return next.with(secrets.add(remote.number, secret));
+        Remote next = new Remote(remote.number + 1, remote.nextPoint, nextPoint, false);
+        return step(Stage.Step.REVOCATION_RECEIVED, secrets.add(remote.number, secret))
+                .with(fundings, localNumber, next, List.of(), commitmentSentLast);
     }
 
     public Commitments withRemoteNextPoint(PublicKey nextPoint) {
@@ -128,7 +127,7 @@ public record Commitments(ChannelParams params, List<Funding> fundings, long loc
         return proposals.result();
     }
 
-    private Commitments step(Stage.Step step) {
+    private Commitments step(Stage.Step step, SecretStore secrets) {
         Settling settling = new Settling(step, remote.number + 1);
         HtlcTable<Htlc.Offered> nextOffered = offered.map(settling::offered);
         HtlcTable<Htlc.Received> nextReceived = received.map(settling::received);
@@ -273,12 +272,6 @@ public record Commitments(ChannelParams params, List<Funding> fundings, long loc
 
     private Commitments with(List<Funding> fundings, long localNumber, Remote remote, List<Update> unacked,
             boolean commitmentSentLast) {
-        return new Commitments(params, fundings, localNumber, remote, localMsat, remoteMsat, feeratePerKw, fees,
-                offered, received,
-                nextOfferedId, nextReceivedId, secrets, unacked, commitmentSentLast, sentMsat, receivedMsat);
-    }
-
-    private Commitments with(SecretStore secrets) {
         return new Commitments(params, fundings, localNumber, remote, localMsat, remoteMsat, feeratePerKw, fees,
                 offered, received,
                 nextOfferedId, nextReceivedId, secrets, unacked, commitmentSentLast, sentMsat, receivedMsat);

@@ -58,7 +58,8 @@ record ClosingHandler(Closing state) implements LiveHandler {
                     new CloseCpfp(state).payForIt(link, context);
             case Command.Hasten haste -> {
                 CloseCpfp waiting = CloseCpfp.inMempool(funded(), link, context).orElse(new CloseCpfp(state));
-                yield Decision.of(link.hastened(haste), waiting.child(link.hastened(haste), context));
+                Link hastened = link.with(link.chain().with(haste));
+                yield Decision.of(hastened, waiting.child(hastened, context));
             }
             case Command.ForceClose close when state.lost() -> Decision.refused(link, LOST);
             // What was agreed may pay too little for any mempool: whichever transaction gets into a block ends it.

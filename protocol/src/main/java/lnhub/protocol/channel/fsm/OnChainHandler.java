@@ -152,14 +152,15 @@ record OnChainHandler(OnChain state) implements LiveHandler {
             case Command.BlocksUndone undone -> enforcement.undone(undone.fromHeight());
             case Command.RevokedHtlcsFound found -> enforcement.found(found);
             case Command.SweepsOrdered ordered -> enforcement.ordered(ordered.orders());
-            case Command.Hasten haste when state.facts().spend().isEmpty() -> hasten(link.hastened(haste), context);
+            case Command.Hasten haste when state.facts().spend().isEmpty() -> hasten(haste, link, context);
             case Command.OfferRefused refused -> Forwarding.refusedOnChain(state, link, refused);
             default -> ignore(command, link);
         };
     }
 
     /** A mutual close may keep our commitment out of the mempool, and ends the channel as well. */
-    private Decision hasten(Link link, Context context) {
+    private Decision hasten(Command.Hasten haste, Link before, Context context) {
+        Link link = before.with(before.chain().with(haste));
         Decision decision = new Enforcement(state, new DecisionDraft(link), context).advance();
         return CloseCpfp.inMempool(funded(), link, context)
                 .map(close -> Decision.then(decision, close.child(link, context))).orElse(decision);

@@ -1,6 +1,7 @@
 package lnhub.protocol.channel.opening;
 
 import java.util.Optional;
+import lnhub.protocol.channel.AnnouncementExchange;
 import lnhub.protocol.channel.AnnouncementExchange.Ours;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Decision;
@@ -57,7 +58,7 @@ public final class Announcing {
         Optional<AnnouncementSignatures> early = link.halves().early()
                 .filter(_ -> link.isUp() && !state.funded().isOnTrust());
         if (early.isPresent()) {
-            draft.link(link.forgettingHalf().with(Ours.DUE));
+            draft.link(link.with(new AnnouncementExchange(Optional.empty(), Ours.DUE)));
         } else if (state.funded().funding().remoteAnnouncement().isEmpty() || !link.has(Features.SPLICE)) {
             draft.link(link.with(Ours.DUE));
         }
