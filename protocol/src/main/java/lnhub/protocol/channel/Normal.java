@@ -116,7 +116,7 @@ public record Normal(Funded funded) implements Live {
         }
         return new Normal(funded
                 .with(before.commitmentReceived(received.updates(), received.signature(), received.htlcSignatures()))
-                .with(remembering(before.received(), true).owing(fulfilled).recording(forwards)));
+                .with(remembering(before.received()).owing(fulfilled).recording(forwards)));
     }
 
     /** An HTLC of ours that the peer failed is dead only now: only now may the failure travel upstream. */
@@ -128,18 +128,18 @@ public record Normal(Funded funded) implements Live {
         }
         return new Normal(funded
                 .with(funded.commitments().revocationReceived(revoked.secret(), revoked.nextPoint()))
-                .with(remembering(funded.commitments().offered(), false).owing(failed)));
+                .with(remembering(funded.commitments().offered()).owing(failed)));
     }
 
     /** HTLCs whose removal becomes irrevocable with this step: all commitments of the peer's with them are revoked. */
-    private Debts remembering(HtlcTable<? extends Htlc> htlcs, boolean offeredByPeer) {
+    private Debts remembering(HtlcTable<? extends Htlc> htlcs) {
         Commitments commitments = funded.commitments();
         long dustMsat = commitments.params().remote().dustLimitSat() * 1000;
         List<RevokedHtlc> revoked = new ArrayList<>();
         for (Htlc htlc : htlcs.htlcs()) {
             boolean ends = htlc.removal().filter(removal -> removal.stage() == Stage.ACKED).isPresent();
             if (ends && htlc.amountMsat() >= dustMsat) {
-                revoked.add(RevokedQueue.entry(htlc, offeredByPeer, commitments.remote().number()));
+                revoked.add(RevokedQueue.entry(htlc, commitments.remote().number()));
             }
         }
         return funded.debts().with(funded.debts().revoked().with(revoked));

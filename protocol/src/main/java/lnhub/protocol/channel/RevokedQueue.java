@@ -24,7 +24,8 @@ public record RevokedQueue(long stored, List<RevokedHtlc> pending) {
 
     static final RevokedQueue EMPTY = new RevokedQueue(0, List.of());
 
-    public static RevokedHtlc entry(Htlc htlc, boolean offeredByPeer, long lastNumber) {
+    public static RevokedHtlc entry(Htlc htlc, long lastNumber) {
+        boolean offeredByPeer = htlc instanceof Htlc.Received;
         return RevokedHtlc.of(new CommitmentHtlc(offeredByPeer, htlc.id(), htlc.amountMsat(), htlc.paymentHash(),
                 htlc.cltvExpiry()), htlc.since(), Math.max(htlc.since(), lastNumber));
     }

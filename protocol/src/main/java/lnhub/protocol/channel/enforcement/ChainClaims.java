@@ -256,20 +256,8 @@ public final class ChainClaims {
 
     /** What a revoked commitment may have had of the HTLCs that are still live. */
     static List<RevokedHtlc> liveHtlcs(Commitments commitments) {
-        List<RevokedHtlc> live = new ArrayList<>();
-        for (Htlc.Offered htlc : commitments.offered().htlcs()) {
-            addIfSigned(live, htlc, false, commitments);
-        }
-        for (Htlc.Received htlc : commitments.received().htlcs()) {
-            addIfSigned(live, htlc, true, commitments);
-        }
-        return live;
-    }
-
-    private static void addIfSigned(List<RevokedHtlc> live, Htlc htlc, boolean offeredByPeer,
-            Commitments commitments) {
-        if (htlc.since() != Htlc.NEVER) {
-            live.add(RevokedQueue.entry(htlc, offeredByPeer, commitments.remote().signedNumber()));
-        }
+        return Stream.<Htlc>concat(commitments.offered().htlcs().stream(), commitments.received().htlcs().stream())
+                .filter(htlc -> htlc.since() != Htlc.NEVER)
+                .map(htlc -> RevokedQueue.entry(htlc, commitments.remote().signedNumber())).toList();
     }
 }

@@ -415,12 +415,8 @@ public final class Forwarding {
                 draft.effect(new Effect.SettleUpstream(origin, outcome));
             }
         });
-        List<ForwardRecord> unstored = new ArrayList<>();
-        funded.debts().history().forEach((id, forward) -> {
-            if (!acks.stored().contains(id)) {
-                unstored.add(forward);
-            }
-        });
+        List<ForwardRecord> unstored = funded.debts().history().values().stream()
+                .filter(forward -> !acks.stored().contains(forward.htlcId())).toList();
         if (!unstored.isEmpty()) {
             draft.effect(new Effect.StoreForwards(unstored));
         }
