@@ -17,12 +17,10 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
-import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.Message;
@@ -41,13 +39,14 @@ final class ChannelEffects {
     private static final long LONGEST_FAILURE_DELAY_MS = 1_000;
     private static final SecureRandom RANDOM = new SecureRandom();
 
+    final OnChainEffects onChain;
+    final SpliceEffects splices;
     private final ChannelRef ref;
     private final ChannelServices services;
     private final Entities entities;
     private final ActorContext<ChannelCommand> context;
+    private final ActorRef<ChannelCommand> self;
     private final TimerScheduler<ChannelCommand> timers;
-    private final OnChainEffects onChain;
-    private final SpliceEffects splices;
     private final Publisher publisher;
     private final ChannelConnections connections;
     private final List<ActorRef<Effect.Outcome>> waiting = new ArrayList<>();
@@ -65,16 +64,11 @@ final class ChannelEffects {
         this.context = context;
         this.timers = timers;
         this.publisher = services.chain().publisher();
-        ActorRef<ChannelCommand> self = context.getSelf();
+        this.self = context.getSelf();
         this.onChain = new OnChainEffects(ref, services, command -> self.tell(new ChannelCommand.Tell(command)));
         this.splices = new SpliceEffects(ref, services,
                 AkkaKryoSerializer.registry(context.getSystem()).clusterVersion(),
                 command -> self.tell(new ChannelCommand.Tell(command)));
-    }
-
-    /** See {@link lnhub.protocol.channel.Context}. */
-    Optional<Bytes> walletScript() {
-        return onChain.walletScript();
     }
 
     /** @return its command, unless too many wait: then the caller is told so */
@@ -109,20 +103,12 @@ final class ChannelEffects {
         return answered;
     }
 
-    void stateChanged(ChannelState before, ChannelState after) {
-        splices.stateChanged(before, after);
-    }
-
-    void stop() {
-        onChain.stop();
-    }
-
     void run(List<? extends Effect> effects) {
         boolean publishes = effects.stream().anyMatch(Effect.PublishTx.class::isInstance);
         boolean published = false;
         for (Effect effect : effects) {
             if (effect instanceof Effect.PublishTx publish) {
-                publisher.publish(publish.transaction()).thenRun(answerAfter(effects));
+                publisher.publish(publish.transaction()).thenRun(() -> answerPublished(effects));
                 published = true;
             } else if (published && effect instanceof Effect.Send(ErrorMessage error)) {
                 // The peer answers an error with its own commitment, which must not reach the mempool before ours.
@@ -133,16 +119,13 @@ final class ChannelEffects {
         }
     }
 
-    /** "Published" is said only once the chain has the transaction: blocks mined from then on can hold it. */
-    private Runnable answerAfter(List<? extends Effect> effects) {
-        ActorRef<ChannelCommand> self = context.getSelf();
-        List<ChannelCommand> answers = new ArrayList<>();
+    /** "Published" is answered only once the chain has the transaction: blocks mined from then on can hold it. */
+    private void answerPublished(List<? extends Effect> effects) {
         for (Effect effect : effects) {
             if (effect instanceof Effect.Answer answer) {
-                answers.add(new ChannelCommand.Published(answer.outcome()));
+                self.tell(new ChannelCommand.Published(answer.outcome()));
             }
         }
-        return () -> answers.forEach(self::tell);
     }
 
     private void run(Effect effect) {
@@ -173,7 +156,7 @@ final class ChannelEffects {
             case Effect.FindRevokedHtlcs find -> revoked.tell(new RevokedLog.Load(ref, find.commitmentNumber()));
             case Effect.ForgetRevoked _ -> revoked.tell(new RevokedLog.Forget(ref));
             case Effect.PrepareSplice prepare -> splices.run(prepare);
-            case Effect.PruneRevoked prune -> splices.run(prune);
+            case Effect.PruneRevoked prune -> revoked.tell(new RevokedLog.Prune(ref, prune.belowNumber()));
             case Effect.Alert alert -> LOG.error("channel {}: {}", ref, alert.text());
             case Effect.TellExpiring expiring -> tell(expiring.outgoing(),
                     new Command.UpstreamExpiring(origin(expiring.htlcId()), expiring.height()));
@@ -215,7 +198,7 @@ final class ChannelEffects {
                 .plusMillis(request.afterMs());
         if (wait.isZero()) {
             timers.cancel(SIGN);
-            context.getSelf().tell(sign);
+            self.tell(sign);
         } else {
             timers.startSingleTimer(SIGN, sign, wait);
         }

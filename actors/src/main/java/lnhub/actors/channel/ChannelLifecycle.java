@@ -80,7 +80,7 @@ final class ChannelLifecycle {
     Context context(ChannelPublicKeys keys) {
         // What an earlier incarnation has recorded may have reached no mempool, whatever this process has followed.
         return services.context(ref, keys, Math.max(services.chain().view().followedSince(), recoveredAtHeight),
-                effects.walletScript(), clusterVersion);
+                effects.onChain.walletScript(), clusterVersion);
     }
 
     Decision decide(ChannelState state, Command command, Link link, Context context) {
@@ -192,7 +192,7 @@ final class ChannelLifecycle {
             watcher(new ChainWatcher.Forget(ref));
         }
         gossip.stateChanged(before, after);
-        effects.stateChanged(before, after);
+        effects.splices.stateChanged(before, after);
     }
 
     private void register(Live live) {
@@ -231,7 +231,7 @@ final class ChannelLifecycle {
     }
 
     void onStop() {
-        effects.stop();
+        effects.onChain.stop();
         connections.closeAll();
     }
 

@@ -22,7 +22,7 @@ import lnhub.protocol.units.ChannelRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a splice wants of chain, wallet, backup and the store of revoked HTLCs. Nothing here decides anything. */
+/** What a splice wants of chain, wallet and backup. Nothing here decides anything. */
 final class SpliceEffects {
     private static final Logger LOG = LoggerFactory.getLogger(SpliceEffects.class);
 
@@ -37,10 +37,6 @@ final class SpliceEffects {
         this.services = services;
         this.clusterVersion = clusterVersion;
         this.self = self;
-    }
-
-    void run(Effect.PruneRevoked prune) {
-        services.tables().revoked().tell(new RevokedLog.Prune(ref, prune.belowNumber()));
     }
 
     void run(Effect.PrepareSplice prepare) {
