@@ -117,7 +117,7 @@ final class ChannelConnections {
         inUse = Optional.empty();
     }
 
-    /** The peer may have been told more or less than the next incarnation finds in the journal: they must compare. */
+    /** The peer may have got more or less than the next incarnation finds in the journal: both must reestablish. */
     void closeAll() {
         Stream.concat(inUse.stream(), opened.stream()).forEach(link -> link.close("a channel restarts"));
         inUse = Optional.empty();

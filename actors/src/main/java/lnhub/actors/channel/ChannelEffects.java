@@ -71,7 +71,7 @@ final class ChannelEffects {
                 command -> self.tell(new ChannelCommand.Tell(command)));
     }
 
-    /** @return its command, unless too many wait: then the caller is told so */
+    /** @return its command, unless too many callers wait: then this one is refused */
     Optional<Command> admit(ChannelCommand.Ask ask) {
         ActorRef<Effect.Outcome> replyTo = ask.replyTo();
         if (waiting.size() >= MAX_WAITING) {
@@ -79,7 +79,7 @@ final class ChannelEffects {
             return Optional.empty();
         }
         if (ask.command() instanceof Command.Open || ask.command() instanceof Command.OpenFrom) {
-            // No list shows it before the peer has agreed: who has stopped waiting finds nothing, and opens another.
+            // No list shows it before the peer has agreed, so a caller that has given up would open a second one.
             context.watchWith(replyTo, new ChannelCommand.Tell(new Command.GiveUpOpening("nobody waits for it")));
         } else {
             context.watch(replyTo);
@@ -94,8 +94,8 @@ final class ChannelEffects {
         asking = Optional.empty();
     }
 
-    /** Who has stopped waiting leaves its place: a closing may take days, and the order to force it must find one. */
-    void gone(ActorRef<?> caller) {
+    /** A caller that has given up frees its place: a close may take days, and a force close must find a place. */
+    void onCallerGone(ActorRef<?> caller) {
         waiting.removeIf(caller::equals);
     }
 
@@ -167,12 +167,12 @@ final class ChannelEffects {
             case Effect.DelayFailure delay -> timers.startSingleTimer(
                     new ChannelCommand.Tell(new Command.FailDelayed(delay.htlcId())),
                     Duration.ofMillis(RANDOM.nextLong(LONGEST_FAILURE_DELAY_MS)));
-            case Effect.TellTaken taken -> taken(taken.origin());
-            case Effect.TellRefused refused -> refused(refused);
-            case Effect.SettleUpstream settle -> settle(settle);
+            case Effect.TellTaken taken -> tellTaken(taken.origin());
+            case Effect.TellRefused refused -> tellRefused(refused);
+            case Effect.SettleUpstream settle -> settleUpstream(settle);
             case Effect.AckSettlement ack -> tell(ack.outgoing(), new Command.SettleAcked(origin(ack.htlcId())));
             case Effect.AskFloor ask -> tell(ask.incoming(), new Command.FloorAsked(ref));
-            case Effect.TellFloor told -> tell(told.outgoing(), new Command.FloorTold(ref, told.floor()));
+            case Effect.TellFloor reply -> tell(reply.outgoing(), new Command.FloorTold(ref, reply.floor()));
             case Effect.StoreForwards forwards -> services.tables().forwards().tell(
                     new ForwardLog.Store(ref, forwards.forwards()));
             case Effect.AnnounceChannel open -> services.node().gossip().tell(
@@ -191,7 +191,7 @@ final class ChannelEffects {
         return new Origin.Forwarded(ref, htlcId);
     }
 
-    /** At once, behind what already waits in the mailbox; or behind what comes within some time. */
+    /** Schedules our commitment_signed: behind what is in the mailbox, or after a delay in which updates gather. */
     private void requestSign(Effect.RequestSign request) {
         ChannelCommand sign = new ChannelCommand.Tell(new Command.Sign());
         Duration wait = services.settings().signDelay().multipliedBy(request.patience())
@@ -207,7 +207,7 @@ final class ChannelEffects {
     private void fund(Effect.FundChannel fund) {
         // Another process may keep the wallet, and must keep this channel's fee reserve too.
         CompletionStage<Void> known = services.node().channels().funding(ref, true);
-        context.pipeToSelf(known.thenCompose(heard -> publisher
+        context.pipeToSelf(known.thenCompose(_ -> publisher
                 .fund(fund.script(), fund.amountSat(), fund.feeratePerKw(), fund.coins())), (funded, failure) -> {
                     if (failure == null) {
                         return new ChannelCommand.Tell(new Command.FundingPrepared(funded.signedTx(),
@@ -219,11 +219,11 @@ final class ChannelEffects {
                 });
     }
 
-    /** All members must know of an opening before it is paid, see {@link Reflection}. Who pays sees to the reserve. */
+    /** All members must know of an opening before it is paid, see {@link Reflection}. The payer keeps the reserve. */
     private void answerOnceKnown(Effect.Outcome outcome) {
         if (outcome instanceof Effect.Outcome.FundingWanted) {
             context.pipeToSelf(services.node().channels().funding(ref, false),
-                    (heard, never) -> new ChannelCommand.Published(outcome));
+                    (_, _) -> new ChannelCommand.Published(outcome));
         } else {
             answer(outcome);
         }
@@ -233,14 +233,14 @@ final class ChannelEffects {
         entities.channel(to).tell(new ChannelCommand.Tell(command));
     }
 
-    private void taken(Origin origin) {
+    private void tellTaken(Origin origin) {
         switch (origin) {
             case Origin.Forwarded from -> tell(from.incoming(), new Command.OfferTaken(from.htlcId(), ref));
             case Origin.Local payment -> services.node().payees().taken(payment, ref);
         }
     }
 
-    private void refused(Effect.TellRefused refused) {
+    private void tellRefused(Effect.TellRefused refused) {
         switch (refused.origin()) {
             case Origin.Forwarded from -> tell(from.incoming(),
                     new Command.OfferRefused(from.htlcId(), ref, refused.failure()));
@@ -248,7 +248,7 @@ final class ChannelEffects {
         }
     }
 
-    private void settle(Effect.SettleUpstream settle) {
+    private void settleUpstream(Effect.SettleUpstream settle) {
         switch (settle.origin()) {
             case Origin.Forwarded from -> tell(from.incoming(),
                     new Command.Settle(from.htlcId(), settle.settlement(), Optional.of(ref)));
@@ -256,7 +256,7 @@ final class ChannelEffects {
         }
     }
 
-    /** A refusal at once says nothing to others: a close that is not possible now does not end an opening. */
+    /** An immediate refusal goes only to its caller: a close that is not possible now does not end an opening. */
     void answer(Effect.Outcome outcome) {
         answered = true;
         if (outcome instanceof Effect.Outcome.ClosePublished) {

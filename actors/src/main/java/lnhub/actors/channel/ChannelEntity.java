@@ -125,7 +125,7 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
     @Override
     public SignalHandler<ChannelState> signalHandler() {
         return backlog.signals(newSignalHandlerBuilder(), this::onRecovered)
-                .onSignal(Terminated.class, (_, caller) -> effects.gone(caller.getRef()))
+                .onSignal(Terminated.class, (_, caller) -> effects.onCallerGone(caller.getRef()))
                 .onSignal(PreRestart.class, (_, _) -> lifecycle.onRestart())
                 .onSignal(PostStop.class, (_, _) -> lifecycle.onStop()).build();
     }

@@ -50,7 +50,7 @@ final class ChannelLifecycle {
     private final EndedAttempts attempts;
     private final ClusterVersion clusterVersion;
     private ChannelDriver driver;
-    /** The state that the node was told of last, if a record has been stored since. */
+    /** The state that was published last, if a record has been stored since. */
     private Optional<ChannelState> outdated = Optional.empty();
     private long revision;
     private boolean usable;
@@ -98,7 +98,7 @@ final class ChannelLifecycle {
         revision = sequenceNumber;
         here.htlcs().holds(ref, state, Link.DOWN);
         here.arrived(ref, self, !(state instanceof Unfunded));
-        // What the watcher has told an incarnation that could not record it must be told again.
+        // The watcher must repeat what an earlier incarnation may have failed to record.
         watcher(new ChainWatcher.Forget(ref));
         watcher(new ChainWatcher.InTurn(() -> here.answers(ref, incarnation)));
         // Weeks of blocks may be searched for a stranger's funding: no other channel waits for that.
@@ -148,7 +148,7 @@ final class ChannelLifecycle {
             register(live);
         }
         gossip.endRetiredIds();
-        pulse.looked(isIdle(state));
+        pulse.onTick(isIdle(state));
         driver.submit(new Command.PayDebts());
     }
 
@@ -169,7 +169,7 @@ final class ChannelLifecycle {
             services.node().channels().stateChanges().tell(ref, Optional.of(before), state, revision);
         });
         outdated = Optional.empty();
-        pulse.happened(() -> isIdle(state));
+        pulse.onActivity(() -> isIdle(state));
         boolean isOver = state instanceof Closed closed ? closed.debts().isEmpty()
                 : state instanceof Unfunded && driver.link().negotiation().isEmpty() && effects.hasAnswered();
         if (isOver) {

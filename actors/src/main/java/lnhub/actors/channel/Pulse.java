@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 import lnhub.actors.messages.ChannelCommand;
 
 /**
- * How often a channel looks after what it owes, and is owed: every few seconds. While there is nothing it sleeps: it
- * hears of no blocks, and looks about once a minute. Of a large node's channels most are idle.
+ * The timer of a channel's ticks, at which it repeats what is unacknowledged: every few seconds. An idle channel
+ * sleeps: it gets no blocks, and ticks about once a minute. Most channels of a large node are idle.
  */
 final class Pulse {
     private static final int SLOWER = 12;
-    /** Each is quicker by up to one part in so many. */
+    /** Each channel's interval is shorter by up to 1/N. */
     private static final int SPREAD = 20;
 
     private final TimerScheduler<ChannelCommand> timers;
@@ -21,7 +21,7 @@ final class Pulse {
     private final Consumer<Boolean> sleeps;
     private boolean slow;
 
-    /** @param sleeps told true when it falls asleep, and false when it wakes up */
+    /** @param sleeps gets true when it falls asleep, and false when it wakes up */
     Pulse(TimerScheduler<ChannelCommand> timers, Duration tick, Consumer<Boolean> sleeps) {
         this.sleeps = sleeps;
         this.timers = timers;
@@ -38,18 +38,18 @@ final class Pulse {
         timers.startTimerWithFixedDelay("tick", new ChannelCommand.Tick(), interval);
     }
 
-    /** It has looked. Only then it becomes slower: what has just happened may go on. */
-    void looked(boolean idle) {
+    /** A channel falls asleep only at a tick: more activity may follow what has just happened. */
+    void onTick(boolean idle) {
         if (idle && !slow) {
             slow = true;
             sleeps.accept(true);
         }
-        // Anew: this look may have waited for a write, and the peer has until the next to answer what was sent then.
+        // Restarted: this tick may have waited for a write, and the peer gets a whole interval to answer what was sent.
         every(slow ? tick.multipliedBy(SLOWER) : tick);
     }
 
-    /** Something has happened. @param idle asked only when it matters */
-    void happened(BooleanSupplier idle) {
+    /** Wakes a channel that is idle no more. @param idle asked only while it sleeps */
+    void onActivity(BooleanSupplier idle) {
         if (slow && !idle.getAsBoolean()) {
             begin();
             sleeps.accept(false);

@@ -29,9 +29,9 @@ class PulseTest {
             pulse.begin();
             return Behaviors.receiveMessage(message -> {
                 if (message instanceof ChannelCommand.Tick) {
-                    pulse.looked(idle);
+                    pulse.onTick(idle);
                 } else {
-                    pulse.happened(() -> idle);
+                    pulse.onActivity(() -> idle);
                 }
                 looks.ref().tell(message);
                 return Behaviors.same();

@@ -18,7 +18,7 @@ import lnhub.protocol.wire.TlvStream;
  * signed included (BOLT 2, "Message Retransmission"). None of it is stored.
  *
  * @param features of the peer, while connected
- * @param shutdown when the peer is to be told on this connection that we close
+ * @param shutdown when our shutdown is to be sent on this connection
  * @param negotiation what has been said of a channel that does not exist yet
  * @param memory what outlives the connection
  */
@@ -125,7 +125,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
         return isUp() && !quiescence.isActive();
     }
 
-    /** Whether there is a connection over which this channel is not spoken of, unless the peer begins. */
+    /** Whether there is a connection over which we send nothing for this channel until the peer does. */
     public boolean isSilent() {
         return phase == Phase.DOWN && features.isPresent();
     }
@@ -153,7 +153,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
         return patience().refusal().filter(refusal -> refusal.times() >= MOST_REFUSALS).isPresent();
     }
 
-    /** Whether the last that the peer has said were numbers that are too old. */
+    /** Whether the peer's last channel_reestablish had commitment numbers that are too old. */
     public boolean wasBehind() {
         return oldNumbers().isPresent();
     }
@@ -184,7 +184,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
         return all;
     }
 
-    /** Whether a removal of this HTLC of the peer's is proposed(). */
+    /** Whether a removal of this HTLC of the peer's is proposed. */
     public boolean isRemoving(long htlcId) {
         return removes(proposed(), htlcId);
     }
@@ -347,8 +347,8 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
         return with(patience().refusing(reason, steadyMs));
     }
 
-    /** After an error of the peer's. */
-    public Link toldOf(String error, long steadyMs) {
+    /** Counts an error of the peer's as a refusal. */
+    public Link afterError(String error, long steadyMs) {
         return refusing(oldNumbers().orElse(Patience.PEERS_ERROR + error), steadyMs);
     }
 
@@ -365,7 +365,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
         return patience().answer();
     }
 
-    /** What a command of the chain's says of how far it has been told. */
+    /** With the height and the funding's depth that a command of the chain watcher reports. */
     public Link following(Command command) {
         return switch (command) {
             case Command.CaughtUp caughtUp -> at(caughtUp.height());
@@ -374,8 +374,8 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
                     at(Math.min(chainHeight().getAsInt(), undone.fromHeight() - 1));
             case Command.FundingUnconfirmed gone -> with(chain().unfunded(true));
             case Command.FundingDeep deep -> with(chain().unfunded(false));
-            // The last words of a connection have been heard by now.
-            case Command.PayDebts look when !isUp() -> with(trust().overANewConnection());
+            // By a tick, the last messages of a closed connection have been processed.
+            case Command.PayDebts _ when !isUp() -> with(trust().overANewConnection());
             default -> this;
         };
     }
@@ -385,10 +385,10 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
     }
 
     /**
-     * Whether this channel was told of each block that there may be: one of them may have a preimage. After an outage
-     * they come one after the other, and whoever asks at one of them knows no more of the next than we do.
+     * Whether this channel has processed every block that may exist: one of them may have a preimage. After an outage
+     * they come one after the other, and a channel that asks at one of them knows no more of the next than we do.
      *
-     * @param askedAt the height of who asks, whose process may be further on than this one
+     * @param askedAt the height of the channel that asks, whose process may be further on than this one
      */
     public boolean knowsAllBlocks(int askedAt, Context context) {
         return chainHeight().orElse(-1) >= Math.max(askedAt, context.heightForDeadlines());
@@ -398,7 +398,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
         return with(chain().at(OptionalInt.of(height)));
     }
 
-    /** What takes the place of another has waited as long: a peer has as many commitments as it has revoked. */
+    /** A replacement keeps the first spend's height: a peer could reset it with each of its revoked commitments. */
     public Link seeing(VolatileChainState.Seen spend) {
         int since = chain().spend().orElse(spend).height();
         return with(chain().with(Optional.of(new VolatileChainState.Seen(spend.transaction(), since))));

@@ -63,7 +63,7 @@ public final class TemporaryErrors {
     public static boolean believesForItsAge(Live state, Command.PeerError error, Link link, long steadyMs) {
         return state.maySignLater() && !link.trust().allowsCloseOnError() && !link.wasJustBehind()
                 && !contain(error.text(), link)
-                && link.toldOf(error.text(), steadyMs).patience().hasLastedADay(steadyMs);
+                && link.afterError(error.text(), steadyMs).patience().hasLastedADay(steadyMs);
     }
 
     /**

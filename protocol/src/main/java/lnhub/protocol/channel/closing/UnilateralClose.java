@@ -91,7 +91,7 @@ public final class UnilateralClose {
         }
         boolean open = state instanceof AwaitingReady || state instanceof Normal || state instanceof NegotiatingClose;
         String reason = Patience.PEERS_ERROR + text;
-        Link refusing = link.toldOf(text, context.steadyMs());
+        Link refusing = link.afterError(text, context.steadyMs());
         if (open && TemporaryErrors.contain(text, link)) {
             return peerInTrouble(state, refusing, text);
         }

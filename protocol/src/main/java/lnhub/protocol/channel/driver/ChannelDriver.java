@@ -88,7 +88,7 @@ public final class ChannelDriver {
         this.contexts = contexts;
         this.nodeSigner = nodeSigner;
         this.gate = new ConnectionGate(recovered, inputs, effect -> schedule(List.of(effect)));
-        this.effects = Optional.of(Signing.afterRecovery(recovered)).filter(told -> !told.isEmpty());
+        this.effects = Optional.of(Signing.afterRecovery(recovered)).filter(due -> !due.isEmpty());
     }
 
     public Link link() {

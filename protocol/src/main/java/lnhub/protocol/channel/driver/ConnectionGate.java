@@ -63,7 +63,7 @@ final class ConnectionGate {
     private Optional<HeldError> heldError = Optional.empty();
     /** Since the newest connection was opened. */
     private Optional<String> lastError = Optional.empty();
-    private long heardAtMs;
+    private long lastMessageAtMs;
     /** When we pinged a silent peer, whose pong our commitment_signed waits for. */
     private OptionalLong signsAfterPing = OptionalLong.empty();
 
@@ -102,7 +102,7 @@ final class ConnectionGate {
                 yield useIfReady();
             }
             case Input.Pong _ -> {
-                heardAtMs = context.nowMs();
+                lastMessageAtMs = context.nowMs();
                 // The pong of an earlier ping shows no consent to a lower feerate.
                 yield signsAfterPing.isPresent() ? admit(new Command.Sign(), state, link, context) : Optional.empty();
             }
@@ -113,7 +113,7 @@ final class ConnectionGate {
 
     private Optional<Command> admit(Command command, ChannelState state, Link link, Context context) {
         switch (command) {
-            case Command.FromPeer _, Command.Connected _ -> heardAtMs = context.nowMs();
+            case Command.FromPeer _, Command.Connected _ -> lastMessageAtMs = context.nowMs();
             case Command.Sign _ -> {
                 return pingsFirst(link, context) ? Optional.empty() : Optional.of(command);
             }
@@ -144,7 +144,7 @@ final class ConnectionGate {
         return error;
     }
 
-    /** A time to come is of a clock that was ahead. */
+    /** A start in the future means that the clock was set back. */
     private static boolean isOver(long sinceMs, long durationMs, long nowMs) {
         return Math.abs(nowMs - sinceMs) >= durationMs;
     }
@@ -244,8 +244,8 @@ final class ConnectionGate {
      * So a silent peer is pinged first (BOLT 2, "Committing Updates So Far").
      */
     private boolean pingsFirst(Link link, Context context) {
-        boolean silent = link.isUp()
-                && isOver(heardAtMs, link.lowersFee() ? SILENT_FOR_LOWER_FEE_MS : SILENT_AFTER_MS, context.nowMs());
+        long allowedMs = link.lowersFee() ? SILENT_FOR_LOWER_FEE_MS : SILENT_AFTER_MS;
+        boolean silent = link.isUp() && isOver(lastMessageAtMs, allowedMs, context.nowMs());
         signsAfterPing = silent ? OptionalLong.of(context.nowMs()) : OptionalLong.empty();
         if (silent) {
             effects.accept(new Effect.Ping(false));

@@ -62,7 +62,7 @@ public final class Channel {
             boolean takesOver = command instanceof Command.CaughtUp && link.chainHeight().isEmpty();
             return recordAcknowledgements(state, takesOver ? Barrier.atTakeover(state, decision) : decision, context);
         } catch (Violation violation) {
-            return recordAcknowledgements(state, answer(state, command, following, context, violation), context);
+            return recordAcknowledgements(state, onViolation(state, command, following, context, violation), context);
         }
     }
 
@@ -84,11 +84,11 @@ public final class Channel {
         };
     }
 
-    private static Decision answer(ChannelState state, Command command, Link before, Context context,
+    private static Decision onViolation(ChannelState state, Command command, Link before, Context context,
             Violation violation) {
-        Link heard = isReestablish(command) && !before.isUp() ? before.contradicted() : before;
-        boolean counts = isRepeated(command) && violation.countsWhenRepeated();
-        Link link = counts ? heard.refusing(violation.getMessage(), context.steadyMs()) : heard;
+        Link base = isReestablish(command) && !before.isUp() ? before.contradicted() : before;
+        boolean counts = isRetransmitted(command) && violation.countsWhenRepeated();
+        Link link = counts ? base.refusing(violation.getMessage(), context.steadyMs()) : base;
         boolean forEver = counts && link.isRefusedForEver();
         return switch (state) {
             case Unfunded unfunded -> Establishment.refuse(link, violation.getMessage());
@@ -118,14 +118,11 @@ public final class Channel {
         return command instanceof Command.FromPeer from && from.message() instanceof ChannelReestablish;
     }
 
-    private static boolean isRepeated(Command command) {
+    private static boolean isRetransmitted(Command command) {
         return command instanceof Command.FromPeer from && switch (from.message()) {
-            case UpdateMessage update -> true;
-            case CommitmentSigned signed -> true;
-            case Shutdown shutdown -> true;
+            case ChannelReestablish _, UpdateMessage _, CommitmentSigned _ -> true;
             case TxSignatures _, SpliceLocked _ -> true;
-            case ClosingSigned _, ClosingComplete _, ClosingSig _ -> true;
-            case ChannelReestablish numbers -> true;
+            case Shutdown _, ClosingSigned _, ClosingComplete _, ClosingSig _ -> true;
             default -> false;
         };
     }

@@ -116,7 +116,7 @@ final class CommitmentDance {
             draft.effect(new Effect.StoreForwards(forwards));
         }
         Receipts.owe(Receipts.ofRemoved(commitments, after.funded().commitments()), draft, context);
-        remember(state, after, draft);
+        storeRevokedHtlcs(state, after, draft);
         if (CrossedUpdates.isRateTooMuch(after.funded().commitments(), draft.link(), context.policy())) {
             if (CrossedUpdates.isOldRateTooMuch(after.funded().commitments(), link.proposed())) {
                 // Recorded, so that they cannot cross again. The revocation follows over the next connection.
@@ -130,8 +130,8 @@ final class CommitmentDance {
                 ShuttingDown.finish(after, draft, event, List.of(new Effect.SignBinding(revocation)), context));
     }
 
-    /** A chunk of revoked HTLCs leaves as soon as it is full. */
-    private static void remember(Normal before, Normal after, DecisionDraft draft) {
+    /** A chunk of them goes to their table as soon as it is full. */
+    private static void storeRevokedHtlcs(Normal before, Normal after, DecisionDraft draft) {
         RevokedQueue known = before.funded().debts().revoked();
         long chunks = known.stored() + known.pending().size() / RevokedQueue.CHUNK * RevokedQueue.CHUNK;
         after.funded().debts().revoked().chunks(chunks).forEach(draft::effect);
@@ -170,7 +170,7 @@ final class CommitmentDance {
                 .filter(htlc -> htlc.isCommitted()
                         && commitments.received().get(htlc.id()).orElseThrow().stage() != Stage.IRREVOCABLE)
                 .toList();
-        remember(state, after, draft);
+        storeRevokedHtlcs(state, after, draft);
         Forwarding.admit(after, committed, draft, context);
         Forwarding.requestSign(after.funded().commitments(), draft);
         return ShuttingDown.finish(after, draft, event, List.of(), context);
@@ -193,9 +193,9 @@ final class CommitmentDance {
     }
 
     /**
-     * Some peers forget to answer now and then, lnd among them. Over a new connection all is said again, before HTLCs
-     * come near their deadlines. Who has closed owes nothing more, and the connection is the other channels' too: where
-     * no mempool takes the close we do not see it, so what a new connection does not help is asked for ever less often.
+     * Some peers forget to answer now and then, lnd among them. A reconnection makes them retransmit before HTLCs
+     * come near their deadlines. A peer that has force closed never answers, and we do not see a close that no mempool
+     * takes. Other channels share the connection, so we reconnect less and less often.
      */
     static Decision waited(Normal state, Link link, Context context) {
         if (link.isSilent()) {
@@ -242,7 +242,7 @@ final class CommitmentDance {
     }
 
     /**
-     * Of a peer that owes the same answer as at the last look. What waits to be signed would stay a debt of the
+     * For a peer that owes the same answer as at the last tick. What waits to be signed would stay a debt of the
      * outgoing channels, which keep and repeat it for up to an hour, for any number of such peers.
      */
     private static Decision recordOutcomes(Funded funded, Link link) {
@@ -257,8 +257,8 @@ final class CommitmentDance {
     }
 
     /**
-     * Who has closed never lets us sign what we have proposed since. Its commitment may wait for days: peers that have
-     * sent us those HTLCs would have to close their channels for them.
+     * A peer that has force closed never revokes, so our later proposals stay unsigned. Its commitment may wait for
+     * days: the peers that have sent us those HTLCs would have to close their channels for them.
      */
     private static boolean isHeldUp(Commitments commitments, Link link) {
         return link.isUp() && commitments.remote().awaitingRevocation() && !link.proposed().isEmpty();
