@@ -57,9 +57,10 @@ public final class FakeFigures implements FiguresApi {
     @Override
     public CompletionStage<List<PendingClaim>> claims() {
         return CompletableFuture.completedFuture(List.of(
-                new PendingClaim(FakeNode.FUNDING, 5_000, 260, Optional.empty(), Optional.empty()),
-                new PendingClaim(FakeNode.FUNDING, 6_000, 100, Optional.of(270), Optional.empty()),
+                new PendingClaim(FakeNode.FUNDING, 5_000, 260, Optional.empty(), Optional.empty(), false),
+                new PendingClaim(FakeNode.FUNDING, 6_000, 100, Optional.of(270), Optional.empty(), false),
                 new PendingClaim(FakeNode.FUNDING, 7_000, 200, Optional.of(280), Optional.of(new PublishedClaim(
-                        FakeNode.FUNDING.txid(), Bytes.EMPTY, List.of(FakeNode.FUNDING), List.of(), 900, 253, 199)))));
+                        FakeNode.FUNDING.txid(), Bytes.EMPTY, List.of(FakeNode.FUNDING), List.of(), 900, 253, 199)),
+                        false)));
     }
 }

@@ -350,10 +350,10 @@ public final class FakeNode implements NodeApi {
                 CommitmentFormat.STATIC_REMOTE_KEY, 2_810, 1_124, 2_500, Optional.of(FUNDING.txid()),
                 Optional.of(Bytes.fromHex("0200")), 2, 30_000, 7_000,
                 250, List.of(new PendingHtlc(true, 5_000, FUNDING, 260, 2)), List.of(
-                        new PendingClaim(FUNDING, 5_000, 260, Optional.empty(), Optional.empty()),
-                        new PendingClaim(FUNDING, 6_000, 100, Optional.of(270), Optional.empty()),
+                        new PendingClaim(FUNDING, 5_000, 260, Optional.empty(), Optional.empty(), false),
+                        new PendingClaim(FUNDING, 6_000, 100, Optional.of(270), Optional.empty(), false),
                         new PendingClaim(FUNDING, 7_000, 200, Optional.of(280), Optional.of(new PublishedClaim(
-                                FUNDING.txid(), Bytes.EMPTY, List.of(FUNDING), List.of(), 900, 253, 199)))),
+                                FUNDING.txid(), Bytes.EMPTY, List.of(FUNDING), List.of(), 900, 253, 199)), false)),
                 Optional.of(new CurrentCommitments(new CurrentCommitments.Summary(FUNDING.txid(), 2_810),
                         new CurrentCommitments.Summary(Bytes32.ZEROES, 2_820), Optional.empty())));
     }

@@ -11,7 +11,6 @@ import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Stage;
 import lnhub.protocol.channel.commitment.Tally;
 import lnhub.protocol.channel.commitment.View;
-import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentHtlc;
 import lnhub.protocol.transactions.CommitmentSpec;
 import lnhub.protocol.transactions.Trimming;
@@ -50,7 +49,7 @@ public record Balances(long localMsat, long remoteMsat, long commitFeeSat, long 
                 tally.feeratePerKw(), commitments.htlcs(View.LOCAL));
         Funding.Spliced spliced = commitments.funding().splicedSat();
         long openedSat = commitments.funding().capacitySat() - spliced.localSat() - spliced.remoteSat();
-        int untrimmed = untrimmed(params, spec);
+        int untrimmed = tally.untrimmed();
         long startMsat = commitments.localMsat() + commitments.sentMsat() - commitments.receivedMsat()
                 - spliced.localSat() * 1000;
         return new Balances(spec.toHolderMsat(), spec.toOtherMsat(),
@@ -59,12 +58,6 @@ public record Balances(long localMsat, long remoteMsat, long commitFeeSat, long 
                 spec.htlcs().stream().map(htlc -> inFlight(commitments, htlc)).toList(), commitments.localNumber(),
                 commitments.sentMsat(), commitments.receivedMsat(),
                 params.funder() ? openedSat * 1000 - startMsat : startMsat);
-    }
-
-    private static int untrimmed(ChannelParams params, CommitmentSpec spec) {
-        CommitmentFormat format = params.format();
-        return (int) spec.htlcs().stream().filter(htlc -> !Trimming.isTrimmed(format, htlc.offeredByHolder(),
-                htlc.amountMsat(), spec.feeratePerKw(), params.local().dustLimitSat())).count();
     }
 
     private static InFlight inFlight(Commitments commitments, CommitmentHtlc htlc) {

@@ -300,7 +300,7 @@ public record Link(Phase phase, Optional<Command.PeerFeatures> features, Updates
      * channel for it where fees have risen meanwhile.
      */
     public boolean lowersFee() {
-        return patience().isLoweringFee() && proposesFee();
+        return patience().lowerFee().isPresent() && proposesFee();
     }
 
     private boolean proposesFee() {

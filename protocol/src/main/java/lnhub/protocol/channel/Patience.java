@@ -130,10 +130,6 @@ public record Patience(Optional<Refusal> refusal, Optional<Awaited> answer, Opti
         return new Patience(refusal, answer, Optional.of(longer(lowerFee, nowMs)), splices);
     }
 
-    boolean isLoweringFee() {
-        return lowerFee.isPresent();
-    }
-
     Patience withoutObjection() {
         return new Patience(refusal, answer, Optional.empty(), splices);
     }

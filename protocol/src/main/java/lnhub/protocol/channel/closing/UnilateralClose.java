@@ -40,7 +40,6 @@ import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.units.Bytes;
-import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.Warning;
 
 /** Ending a channel without the peer, and noticing that the peer, or somebody, has (BOLT 5, "Failing a Channel"). */
@@ -67,8 +66,7 @@ public final class UnilateralClose {
 
     /** We fail the channel and say so. */
     public static Decision fail(Live state, Link link, Context context, String reason) {
-        return Decision.then(close(state, link, context, reason),
-                new Effect.Send(ErrorMessage.of(state.funded().params().channelId(), reason)));
+        return Decision.then(close(state, link, context, reason), Disconnection.error(state, reason));
     }
 
     /**
@@ -78,8 +76,8 @@ public final class UnilateralClose {
     public static Decision asked(Live state, Link link, Context context, String reason) {
         Decision closed = close(state, link, context, reason);
         boolean inUse = state instanceof AwaitingReady || state instanceof Normal || state instanceof NegotiatingClose;
-        return inUse && link.isUp() ? closed.and(Decision.of(closed.link(),
-                new Effect.Send(ErrorMessage.of(state.funded().params().channelId(), reason)))) : closed;
+        return inUse && link.isUp() ? closed.and(Decision.of(closed.link(), Disconnection.error(state, reason)))
+                : closed;
     }
 
     /** The peer has failed the channel: BOLT 1 leaves us no choice but to do so too, where it means what it says. */
@@ -176,7 +174,7 @@ public final class UnilateralClose {
         }
         DecisionDraft draft = new DecisionDraft(link);
         draft.event(new Event.FundingAbandoned(reason));
-        draft.effect(new Effect.Send(ErrorMessage.of(state.funded().params().channelId(), reason)));
+        draft.effect(Disconnection.error(state, reason));
         draft.effect(new Effect.Answer(new Effect.Outcome.Refused(reason)));
         if (reason.equals(Closed.GIVEN_UP)) {
             // The peer may forget it too, and nothing else spends the output. No later commitment revokes this one.
@@ -244,13 +242,9 @@ public final class UnilateralClose {
             return Optional.of(fail(state, link, context, "the funding of this zero-conf channel has not confirmed in "
                     + FUNDING_TIMEOUT_BLOCKS + " blocks"));
         }
-        return isEnding(state) ? Optional.empty()
+        // No deadline makes us force close where a close is out already, or our commitment may be revoked.
+        return !state.maySignLater() ? Optional.empty()
                 : overdue(state.funded(), link, context, height).map(why -> fail(state, link, context, why));
-    }
-
-    /** Whether no deadline makes us force close: a close is out already, or ours may be revoked. */
-    public static boolean isEnding(Live state) {
-        return state instanceof OnChain || state instanceof Closing || state instanceof DataLost;
     }
 
     /**
@@ -385,8 +379,7 @@ public final class UnilateralClose {
                 spent.blockHash(), kind));
         Disconnection.drop(state, link, OnChain.provesLoss(kind, state.funded()), draft);
         if (link.phase() != Link.Phase.DOWN && !(kind instanceof FundingSpend.MutualClose)) {
-            draft.effect(new Effect.Send(ErrorMessage.of(state.funded().params().channelId(),
-                    "the funding output is spent")));
+            draft.effect(Disconnection.error(state, "the funding output is spent"));
         }
         if (kind.equals(FundingSpend.Unknown.SPLICE)) {
             // The channel is still open, and its peer is asked to close over the connection that it has.

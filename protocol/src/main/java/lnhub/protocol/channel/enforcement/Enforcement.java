@@ -128,12 +128,8 @@ public final class Enforcement {
                 : Optional.of(new ChainFacts.Created(index, output.amountSat(), output.scriptPubkey()));
     }
 
-    public Enforcement seen(Bytes transaction) {
-        return seen(ChainTransaction.parse(transaction));
-    }
-
     /** A preimage is delivered upstream the moment it shows itself, in the mempool or in a block. */
-    private Enforcement seen(ChainTransaction transaction) {
+    public Enforcement seen(ChainTransaction transaction) {
         resolve(OfferedOutcomes.revealed(state, transaction));
         return this;
     }

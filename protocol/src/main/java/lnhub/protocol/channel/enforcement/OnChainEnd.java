@@ -155,13 +155,11 @@ final class OnChainEnd {
 
     private static boolean isPaid(Htlc.Received htlc, OnChain state) {
         View view = switch (state.facts().spend().orElseThrow().kind()) {
-            case FundingSpend.Ours ours -> View.LOCAL;
             case FundingSpend.Peers peers -> peers.number() == state.funded().commitments().remote().number()
                     ? View.REMOTE : View.REMOTE_SIGNED;
-            case FundingSpend.MutualClose close -> View.LOCAL;
-            case FundingSpend.Revoked revoked -> View.LOCAL;
             case FundingSpend.PeersFuture future -> View.REMOTE;
-            case FundingSpend.Unknown unknown -> View.LOCAL;
+            case FundingSpend.Ours _, FundingSpend.MutualClose _, FundingSpend.Revoked _, FundingSpend.Unknown _ ->
+                    View.LOCAL;
         };
         return !view.carries(htlc) && view.hasPaid(htlc);
     }

@@ -18,12 +18,6 @@ public record PendingClaim(OutPoint outPoint, long amountSat, int fromHeight, Op
     /** What keeps an output from being ours. */
     public enum WaitsFor { MATURITY, FEE, CONFIRMATION, LOWER_FEES }
 
-    /** One within its budget. */
-    public PendingClaim(OutPoint outPoint, long amountSat, int fromHeight, Optional<Integer> deadline,
-            Optional<PublishedClaim> published) {
-        this(outPoint, amountSat, fromHeight, deadline, published, false);
-    }
-
     /**
      * A transaction that pays less than mempools take has been thrown out of them, and waits for a higher fee.
      *

@@ -61,7 +61,7 @@ public final class Disconnection {
         drop(state, link, true, draft);
         draft.event(new Event.DataLost(reason));
         if (connected) {
-            draft.effect(new Effect.Send(ErrorMessage.of(state.funded().params().channelId(), reason)));
+            draft.effect(error(state, reason));
             draft.effect(new Effect.Disconnect(reason));
         }
         return draft.decision();
@@ -69,6 +69,10 @@ public final class Disconnection {
 
     public static Decision hangUp(Live state, Link link, String reason) {
         return Decision.then(disconnect(state, link), warning(state, reason), new Effect.Disconnect(reason));
+    }
+
+    public static Effect.Unbinding error(Live state, String reason) {
+        return new Effect.Send(ErrorMessage.of(state.funded().params().channelId(), reason));
     }
 
     public static Effect.Unbinding warning(Live state, String reason) {

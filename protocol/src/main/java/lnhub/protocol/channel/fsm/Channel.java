@@ -13,7 +13,6 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Debts;
 import lnhub.protocol.channel.Decision;
-import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
@@ -39,7 +38,6 @@ import lnhub.protocol.wire.ClosingComplete;
 import lnhub.protocol.wire.ClosingSig;
 import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.CommitmentSigned;
-import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.Shutdown;
 import lnhub.protocol.wire.SpliceLocked;
 import lnhub.protocol.wire.TxSignatures;
@@ -101,15 +99,15 @@ public final class Channel {
                     Decision.of(link, Disconnection.warning(agreed, violation.getMessage()));
             // We may have lost data, and publish nothing; but the connection is the other channels' too.
             case Live live when forEver && !violation.failsChannel() && isReestablish(command) ->
-                    Decision.then(Disconnection.disconnect(live, link), new Effect.Send(
-                            ErrorMessage.of(live.funded().params().channelId(), violation.getMessage())));
+                    Decision.then(Disconnection.disconnect(live, link),
+                            Disconnection.error(live, violation.getMessage()));
             case Live live when violation.failsChannel() || forEver ->
                     UnilateralClose.fail(live, link, context, violation.getMessage());
             // Core Lightning asks for its close a second later, and never dials again.
             case Live open when (open instanceof Normal || open instanceof NegotiatingClose) && isReestablish(command)
                     && link.wasBehind() ->
-                            Decision.then(Disconnection.disconnect(open, link),
-                    Disconnection.warning(open, violation.getMessage()));
+                    Decision.then(Disconnection.disconnect(open, link),
+                            Disconnection.warning(open, violation.getMessage()));
             case Live live -> Disconnection.hangUp(live, link, violation.getMessage());
         };
     }

@@ -114,14 +114,15 @@ interface LiveHandler extends StateHandler {
         return switch (command) {
             case Command.FromPeer message -> throw Violation.warn("unexpected message of type "
                     + message.message().type() + " in state " + state().name());
-            case Command.Close _, Command.Splice _ -> Decision.refused(link, "the channel is in state " + state().name());
+            case Command.Close _, Command.Splice _ ->
+                    Decision.refused(link, "the channel is in state " + state().name());
             default -> Decision.none(link);
         };
     }
 
     private Decision newBlock(Link link, Context context, int height) {
         return UnilateralClose.atDeadline(state(), link, context, height).orElseGet(() ->
-                UnilateralClose.isEnding(state()) ? Decision.none(link)
+                !state().maySignLater() ? Decision.none(link)
                         : Decision.then(decideHere(new Command.NewBlock(height), link, context),
                                 Forwarding.expiring(state(), link, context).toArray(Effect.Unbinding[]::new)));
     }

@@ -16,6 +16,7 @@ import lnhub.protocol.channel.closing.UnilateralClose;
 import lnhub.protocol.channel.enforcement.Enforcement;
 import lnhub.protocol.channel.enforcement.ForgottenPreimages;
 import lnhub.protocol.channel.enforcement.HtlcStakes;
+import lnhub.protocol.channel.forwarding.Disconnection;
 import lnhub.protocol.channel.forwarding.Forwarding;
 import lnhub.protocol.channel.forwarding.Holding;
 import lnhub.protocol.channel.splicing.ForgottenSplices;
@@ -23,7 +24,6 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelReestablish;
-import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.UpdateFulfillHtlc;
 
 /** Commands for a channel that ends on chain (BOLT 5). */
@@ -128,8 +128,7 @@ record OnChainHandler(OnChain state) implements LiveHandler {
         boolean agreed = state.facts().spend().isEmpty() && state.publishesMutualClose() && !state.lost()
                 && !provesLoss;
         if (!state.isMutual() && !agreed) {
-            draft.effect(
-                    new Effect.Send(ErrorMessage.of(funded().params().channelId(), "the channel is closed on chain")));
+            draft.effect(Disconnection.error(state, "the channel is closed on chain"));
         }
         return link.chain().spend()
                 .map(seen -> DataLostHandler.keepingClose(state, seen.transaction(), draft.decision(), context))
@@ -169,8 +168,9 @@ record OnChainHandler(OnChain state) implements LiveHandler {
     /** Only a preimage is news: the sweeper reads conflicting transactions from the mempool itself. */
     private Decision seen(Command.OutputSpentUnconfirmed spent, Link link, Context context) {
         DecisionDraft draft = new DecisionDraft(link);
-        ForgottenPreimages.recall(ChainTransaction.parse(spent.transaction()), state, draft, context);
-        return new Enforcement((OnChain) draft.applyTo(state), draft, context).seen(spent.transaction()).decision();
+        ChainTransaction transaction = ChainTransaction.parse(spent.transaction());
+        ForgottenPreimages.recall(transaction, state, draft, context);
+        return new Enforcement((OnChain) draft.applyTo(state), draft, context).seen(transaction).decision();
     }
 
     private Decision settled(Command.Settle settle, Link link, Context context) {

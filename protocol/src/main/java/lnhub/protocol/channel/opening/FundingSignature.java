@@ -15,7 +15,6 @@ import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.forwarding.Disconnection;
 import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.wire.ErrorMessage;
 import lnhub.protocol.wire.FundingSigned;
 
 /** As funder, takes the peer's funding_signed, or gives the opening up without it (BOLT 2). */
@@ -58,8 +57,7 @@ public record FundingSignature(AwaitingSignature state) {
         // It may be funded yet, and for an error Core Lightning deletes the only commitment. Over its next connection
         // the channel is unknown, and it hears zeros first.
         boolean mayBeFunded = !link.isUp() && Closed.withoutFunding(state, reason).mayBeFunded();
-        draft.effect(mayBeFunded ? new Effect.Disconnect(reason)
-                : new Effect.Send(ErrorMessage.of(state.funded().params().channelId(), reason)));
+        draft.effect(mayBeFunded ? new Effect.Disconnect(reason) : Disconnection.error(state, reason));
         draft.effect(new Effect.Answer(new Effect.Outcome.Refused(reason)));
         return draft.decision();
     }
