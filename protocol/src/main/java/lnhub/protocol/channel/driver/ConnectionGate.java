@@ -86,11 +86,14 @@ final class ConnectionGate {
     Optional<Command> admit(Input input, ChannelState state, Link link, Context context) {
         return switch (input) {
             case Input.Tell(Command command) -> admit(command, state, link, context);
-            case Input.Opened(Command.PeerFeatures features) -> opened(features, state, context);
+            case Input.Opened(Command.PeerFeatures features) -> {
+                opened(features, state, context);
+                yield Optional.empty();
+            }
             case Input.EarlyMessage early -> {
                 Optional<Command> loss = lossProvedBy(early.message(), state, context);
                 pending.ifPresent(connection -> hold(early, connection, state));
-                yield useIfReady().or(() -> loss);
+                yield useIfReady() ? Optional.empty() : loss;
             }
             case Input.ClosedEarly _ -> {
                 dropPending();
@@ -99,7 +102,8 @@ final class ConnectionGate {
             case Input.StaleMessage(ChannelMessage message) -> lossProvedBy(message, state, context);
             case Input.Pong pong when pong.overNewConnection() -> {
                 pending.ifPresent(connection -> connection.ponged = true);
-                yield useIfReady();
+                useIfReady();
+                yield Optional.empty();
             }
             case Input.Pong _ -> {
                 lastMessageAtMs = context.nowMs();
@@ -151,15 +155,15 @@ final class ConnectionGate {
 
     // --- a new connection ---
 
-    private Optional<Command> opened(Command.PeerFeatures features, ChannelState state, Context context) {
+    private void opened(Command.PeerFeatures features, ChannelState state, Context context) {
         dropPending();
         if (!(state instanceof Live)) {
-            return use(features, List.of());
+            use(features, List.of());
+            return;
         }
         pending = Optional.of(new NewConnection(features, lastError));
         lastError = Optional.empty();
         ping(pending.get(), context);
-        return Optional.empty();
     }
 
     private void ping(NewConnection connection, Context context) {
@@ -186,17 +190,17 @@ final class ConnectionGate {
         }
     }
 
-    private Optional<Command> useIfReady() {
-        return pending.filter(connection -> connection.ponged && !awaitsChain)
-                .flatMap(connection -> use(connection.features, connection.held));
+    private boolean useIfReady() {
+        Optional<NewConnection> ready = pending.filter(connection -> connection.ponged && !awaitsChain);
+        ready.ifPresent(connection -> use(connection.features, connection.held));
+        return ready.isPresent();
     }
 
-    private Optional<Command> use(Command.PeerFeatures features, List<Command> held) {
+    private void use(Command.PeerFeatures features, List<Command> held) {
         pending = Optional.empty();
         effects.accept(new Effect.UseNewConnection());
         held.reversed().forEach(command -> inputs.addFirst(new Input.Tell(command)));
         inputs.addFirst(new Input.Tell(new Command.Connected(features)));
-        return Optional.empty();
     }
 
     /** Its error still counts: a peer may hang up right behind it. */
