@@ -20,6 +20,7 @@ import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
+import lnhub.protocol.channel.driver.Signing;
 import lnhub.protocol.channel.forwarding.CrossedUpdates;
 import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.sweep.SweepPlanner;
@@ -53,6 +54,7 @@ public final class End {
     public FundeeTerms terms = FundeeTerms.AS_ALWAYS;
     /** As Eclair does. A hub refuses them, so its own splices of such channels need another peer to be tested. */
     public boolean acceptsZeroFeeSplices;
+    private boolean signerIsLost;
     public boolean signRequested;
     public boolean wantsDisconnect;
     /** Up to which of our commitments bitcoin's interpreter has looked. */
@@ -86,6 +88,11 @@ public final class End {
     private Decision carryOut(Decision decision) {
         if (!entity.commit(decision)) {
             throw new IllegalStateException("fenced");
+        }
+        if (signerIsLost && !Signing.requests(decision.effects()).isEmpty()) {
+            signerIsLost = false;
+            journal.signer().answer(Signing.requests(decision.effects()));
+            return decision;
         }
         Decision signed = entity.sign(decision);
         signed.effects().forEach(this::run);
@@ -121,6 +128,15 @@ public final class End {
             case Warning warning -> tell(new Command.PeerWarning(new String(warning.data().toArray())));
             default -> { }
         }
+    }
+
+    /** @return whether the signer was asked. Its answer never comes: no effect has run, and the end must crash */
+    public boolean receiveAndLoseTheAnswer(Message message) {
+        signerIsLost = true;
+        receive(message);
+        boolean asked = !signerIsLost;
+        signerIsLost = false;
+        return asked;
     }
 
     private void receiveAsAnchorChannel(ChannelMessage proposal) {

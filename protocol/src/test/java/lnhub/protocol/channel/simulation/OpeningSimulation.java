@@ -172,10 +172,12 @@ final class OpeningSimulation {
     private void deliver(SimOpening opening, ChainEnd to) {
         Message message = End.decode(opening.pair.peerOf(to.end).wire.remove());
         schedule.trace(() -> opening.name(to) + " gets " + Trace.of(message));
-        to.end.receive(message);
         if (!calm && schedule.percent(4)) {
-            // Between the record and its effects.
+            // Between the record and its effects, or the signer's answer.
+            to.end.receiveAndLoseTheAnswer(message);
             restart(to.end.node);
+        } else {
+            to.end.receive(message);
         }
         to.react();
     }

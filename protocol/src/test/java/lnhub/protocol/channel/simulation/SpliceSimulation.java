@@ -31,6 +31,7 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Message;
 import lnhub.protocol.wire.TxAbort;
+import lnhub.protocol.wire.TxSignatures;
 
 /**
  * One channel whose ends pay each other and splice both ways, with a disconnection, a crash or a reorganisation
@@ -110,6 +111,9 @@ final class SpliceSimulation {
             connect();
         } else if (schedule.percent(troublePercent)) {
             trouble(side);
+        } else if (!side.end.wire.isEmpty() && schedule.percent(
+                End.decode(side.end.wire.element()) instanceof TxSignatures ? 10 : 1)) {
+            loseAnswer(side);
         } else if (!schedule.percent(85) || !advance(side) && !advance(channel.peerOf(side))) {
             begin(side);
         }
@@ -154,6 +158,16 @@ final class SpliceSimulation {
         Message message = next(from);
         schedule.trace(() -> from.end.node + " sends " + Trace.of(message));
         channel.peerOf(from).end.receive(message);
+    }
+
+    /** The peer stores what a message leads to, and crashes before its signer has answered. */
+    private void loseAnswer(SplicedPair.Side from) {
+        Message message = next(from);
+        schedule.trace(() -> from.end.node + " sends " + Trace.of(message) + ", for which the signer is late");
+        if (channel.peerOf(from).end.receiveAndLoseTheAnswer(message)) {
+            seen.add("an answer is lost after " + message.getClass().getSimpleName());
+            crash(channel.peerOf(from));
+        }
     }
 
     private void prepare(SplicedPair.Side side) {

@@ -33,7 +33,8 @@ class SpliceSimulationTest {
                 "mutual close", "force close during a splice", "reorganisation of a splice",
                 "deep reorganisation of a splice", "breach of the funding", "breach of the parent",
                 "breach of the latest candidate", "breach of a replaced candidate",
-                "breach with unexplained outputs", "a repeated txid is refused");
+                "breach with unexplained outputs", "a repeated txid is refused",
+                "an answer is lost after TxSignatures", "an answer is lost after CommitmentSigned");
         for (String step : List.of("Requested", "Proposed", "Building", "NEGOTIATED", "COMMITTED", "SIGNED")) {
             assertThat(seen).containsKeys("crash at " + step, "disconnect at " + step);
         }
