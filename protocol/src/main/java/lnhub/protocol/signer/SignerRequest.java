@@ -42,7 +42,7 @@ public sealed interface SignerRequest {
     record SignRemoteCommitment(CommitmentTerms terms, PublicKey perCommitmentPoint) implements SignerRequest {
     }
 
-    /** Only to publish it. No commitment of the channel is revoked afterwards. */
+    /** Only to publish it. Neither it nor a later one is revoked afterwards. */
     record SignLocalCommitment(CommitmentTerms terms) implements SignerRequest {
     }
 

@@ -27,7 +27,7 @@ public final class StrictSigner {
     private final Map<Version, SignerRequest.SignRemoteCommitment> signed = new HashMap<>();
     private long revoked = -1;
     private long revokedByPeer = -1;
-    private boolean forceClosed;
+    private long published = Long.MAX_VALUE;
 
     private record Version(OutPoint funding, long number) {
         Version(CommitmentTerms terms) {
@@ -61,7 +61,7 @@ public final class StrictSigner {
                 require(validated.contains(new Version(terms)), "sign only what the peer has", terms.number());
                 require(journal.durable() instanceof OnChain || journal.durable() instanceof Closed,
                         "durable before binding", terms.number());
-                forceClosed = true;
+                published = Math.min(published, terms.number());
             }
             default -> { }
         }
@@ -72,7 +72,8 @@ public final class StrictSigner {
             return;
         }
         require(stored().filter(state -> number < state.localNumber()).isPresent(), "durable before binding", number);
-        require(!forceClosed, "never revoke after a force close", number);
+        // A former host may still ask for an earlier one, whose successor it had stored before it was replaced.
+        require(number < published, "never revoke what was signed to be published", number);
         require(stored().orElseThrow().fundings().stream()
                         .allMatch(funding -> validated.stream().anyMatch(version -> version.number > number
                                 && version.funding.equals(funding.outPoint()))),

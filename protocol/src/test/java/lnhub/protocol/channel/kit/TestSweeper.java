@@ -18,7 +18,7 @@ public final class TestSweeper {
     private final TestLedger ledger;
     private final Supplier<List<FeeInput>> wallet;
     private final Map<ChannelRef, ChannelSweeps> lists = new HashMap<>();
-    private List<FeeInput> ordered = List.of();
+    private List<SweepOrder> ordered = List.of();
 
     /** @param wallet its UTXOs that no block has spent */
     public TestSweeper(TestLedger ledger, Supplier<List<FeeInput>> wallet) {
@@ -34,7 +34,7 @@ public final class TestSweeper {
         List<SweepOrder> orders = asked.needsUtxos() ? plan(asked, List.copyOf(lists.values()), wallet.get())
                 : plan(asked, List.of(asked), List.of());
         if (asked.needsUtxos()) {
-            ordered = orders.stream().flatMap(order -> order.utxos().stream()).toList();
+            ordered = orders;
         }
         List<SweepOrder> own = orders.stream().filter(order -> order.channel().equals(asked.channel())).toList();
         return own.isEmpty() ? Optional.empty() : Optional.of(new Command.SweepsOrdered(own));
@@ -49,11 +49,17 @@ public final class TestSweeper {
 
     /** The UTXOs of the last round's orders, as far as no block has spent them. */
     public List<FeeInput> kept() {
-        return ordered.stream().filter(wallet.get()::contains).toList();
+        return ordered.stream().flatMap(order -> order.utxos().stream()).filter(wallet.get()::contains).toList();
     }
 
     /** A new owner of the wallet has heard of no channel yet. */
     public void restart() {
         lists.clear();
+    }
+
+    /** As a hub's Sweeper does with a list that is not repeated. */
+    public void expire(ChannelRef channel) {
+        lists.remove(channel);
+        ordered = ordered.stream().filter(order -> !order.channel().equals(channel)).toList();
     }
 }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import lnhub.protocol.channel.ChannelState;
-import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Decision;
@@ -29,6 +28,7 @@ import lnhub.protocol.channel.kit.Rogue;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentHtlc;
 import lnhub.protocol.units.Bytes;
@@ -77,6 +77,8 @@ public class ChainSimulation extends Simulation {
     private final Troubles troubles;
     private final FeeLimits limits;
     private final Command raise = new Command.ChangeFeerate(ChannelPolicy.DEFAULT.maxFeeratePerKw());
+    /** Whether a process that was taken for dead has sent the latest list to the sweeper. Nobody repeats that one. */
+    private final Map<ChannelRef, Boolean> listedByFormerHost = new HashMap<>();
     private int blocks;
     /** Whether an adversary speaks to nobody any more. */
     boolean silenced;
@@ -400,10 +402,8 @@ public class ChainSimulation extends Simulation {
                 && effect instanceof Effect.SettleUpstream settle && settle.settlement().isFulfilled()) {
             return;
         }
-        // A hub's Sweeper forgets a list that is not repeated, such as that of a process which was taken for dead.
-        if (effect instanceof Effect.RequestSweeps && node.entities.get(entity.ref()) != entity
-                && entity.journal.durable() instanceof Closed) {
-            return;
+        if (effect instanceof Effect.RequestSweeps(ChannelSweeps list) && list.needsUtxos()) {
+            listedByFormerHost.put(entity.ref(), node.entities.get(entity.ref()) != entity);
         }
         switch (effect) {
             case Effect.PublishTx publish -> invariants.published(entity.journal, publish.transaction());
@@ -438,6 +438,8 @@ public class ChainSimulation extends Simulation {
             block();
             quiescence.reach();
         }
+        nodes.forEach(node -> node.entities.keySet().stream().filter(ref -> listedByFormerHost.getOrDefault(ref, false))
+                .forEach(chain.sweeper(node.keys)::expire));
         end.check();
     }
 }

@@ -23,7 +23,7 @@ class PlantedSimChainFaultTest {
             case ANY_RATE -> 2_000_185;
             case FORGOTTEN_UNDOING -> 2_000_203;
             case NO_DEPTH -> 2_000_202;
-            case NO_RECORDS -> 2_000_201;
+            case NO_RECORDS -> 2_000_286;
             case URGENT_BY_HEIGHT -> 2_000_268;
             case HASTY -> 2_000_444;
             case NONE, FORGETS_LOSS -> throw new IllegalArgumentException("not planted here");
