@@ -45,4 +45,18 @@
     </profile>
   </profiles>
 
+  <build>
+    <plugins>
+      <plugin>
+        <!-- Channels in every state, and the queries around them, for the tests of the API. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
 </project>

@@ -25,6 +25,28 @@
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
   </dependencies>
 
+  <profiles>
+    <profile>
+      <!-- The test hub of actors, and what it uses. None of these jars is made without tests. -->
+      <id>tests</id>
+      <activation>
+        <property><name>maven.test.skip</name><value>!true</value></property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>lnhub</groupId><artifactId>actors</artifactId><version>${project.version}</version>
+          <type>test-jar</type><scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>lnhub</groupId><artifactId>protocol</artifactId><version>${project.version}</version>
+          <type>test-jar</type><scope>test</scope>
+        </dependency>
+        <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_${scala}</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>fr.acinq.bitcoin</groupId><artifactId>bitcoin-kmp-jvm</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+
   <build>
     <plugins>
       <plugin>

@@ -62,6 +62,7 @@ import lnhub.ops.access.ServerAccess;
 import lnhub.ops.access.ServerNames;
 import lnhub.ops.api.ApiServer;
 import lnhub.ops.api.ProcessControl;
+import lnhub.ops.api.Services;
 import lnhub.ops.page.DatabaseCheck;
 import lnhub.ops.rest.HealthServer;
 import lnhub.persistence.journal.JournalTrial;
@@ -316,8 +317,9 @@ public final class HubNode implements RunningNode {
         NodeApi node = assembly.api(config.network(), lightning, new KeptBackup(backups), this::stopAsTold, towers);
         own(BackupFile.keep(backups, node.channelBackups()));
         assembly.actors().exchangeBackups(node, older == NodeConfig.OlderDatabase.RECOVER);
-        api = own(ApiServer.start(config.api().rpc(), config.api().rest(), node, access,
+        Services services = own(new Services(node, access,
                 new ProcessControl(config.warnings(), databaseChecks, new LogLevels(), versions)));
+        api = own(ApiServer.start(config.api().rpc(), config.api().rest(), services.all(), access));
     }
 
     private ServerAccess access(NodeConfig config, NodeSeed seed, HikariDataSource tables) throws IOException {

@@ -30,6 +30,8 @@ import lnhub.ops.access.ServerAccess;
 import lnhub.ops.access.ServerNames;
 import lnhub.ops.api.ApiServer;
 import lnhub.ops.api.ProcessControl;
+import lnhub.ops.api.Rpcs;
+import lnhub.ops.api.Services;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes32;
 
@@ -70,7 +72,13 @@ public final class TestAccess {
 
     /** @param folder a data folder, whose files let clients in */
     public static ApiServer serve(NodeApi node, Path folder) throws IOException {
-        return ApiServer.start(ANY_PORT, ANY_PORT, node, open(folder, "seed", new Ids()), PROCESS);
+        ServerAccess access = open(folder, "seed", new Ids());
+        return ApiServer.start(ANY_PORT, ANY_PORT, new Services(node, access, PROCESS).all(), access);
+    }
+
+    /** A server that has only these RPCs. */
+    public static ApiServer serve(Rpcs rpcs, Path folder) throws IOException {
+        return ApiServer.start(ANY_PORT, ANY_PORT, rpcs.services(), open(folder, "seed", new Ids()));
     }
 
     /** For clients of REST that trust this node and no other. */

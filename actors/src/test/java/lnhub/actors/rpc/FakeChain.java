@@ -27,7 +27,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 
 /** Blocks by height; only what the API asks of a chain. */
-final class FakeChain implements Chain {
+public final class FakeChain implements Chain {
     static final int HEIGHT = 600;
     static final FeeRates RATES = new FeeRates(new TreeMap<>(Map.of(6, TestStates.FEERATE)), 253);
 

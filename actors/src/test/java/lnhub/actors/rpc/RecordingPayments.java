@@ -28,7 +28,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 
 /** Takes orders and does nothing about them. */
-final class RecordingPayments implements PaymentApi, InvoiceApi, LedgerApi {
+public final class RecordingPayments implements PaymentApi, InvoiceApi, LedgerApi {
     final List<Order> orders = new CopyOnWriteArrayList<>();
     final List<List<RoutedHtlc>> routes = new CopyOnWriteArrayList<>();
     final Map<Bytes32, Invoice> invoices = new ConcurrentHashMap<>();

@@ -77,35 +77,35 @@ import lnhub.routing.graph.Graph;
 
 /** The API with everything around it that it needs: real tables on H2, probes in place of entities. */
 public final class TestHub implements AutoCloseable {
-    static final Instant NOW = Instant.ofEpochSecond(1_700_000_000);
+    public static final Instant NOW = Instant.ofEpochSecond(1_700_000_000);
     /** When a channel records, since 1970. */
-    static final long RECORDED_MS = 5_000;
-    static final RelayPolicy DEFAULTS = new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE);
+    public static final long RECORDED_MS = 5_000;
+    public static final RelayPolicy DEFAULTS = new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE);
 
     /** What is written and read for the API, one after the other. */
     private final ExecutorService writing = Executors.newSingleThreadExecutor();
-    final ActorTestKit kit;
-    final TestProbe<PeerCommand> peer;
+    public final ActorTestKit kit;
+    public final TestProbe<PeerCommand> peer;
     public final TestProbe<ChannelCommand> channel;
-    final TestProbe<ChannelRef> woken;
-    final FakeChain chain = new FakeChain();
-    final FakeWallet wallet = new FakeWallet();
-    final ChainView view = new ChainView(FakeChain.tipAt(FakeChain.HEIGHT), FakeChain.RATES,
+    public final TestProbe<ChannelRef> woken;
+    public final FakeChain chain = new FakeChain();
+    public final FakeWallet wallet = new FakeWallet();
+    public final ChainView view = new ChainView(FakeChain.tipAt(FakeChain.HEIGHT), FakeChain.RATES,
             InstantSource.system(), Duration.ofHours(1));
-    final AtomicLong nanos = new AtomicLong();
+    public final AtomicLong nanos = new AtomicLong();
     public final NodeChannels channels = new NodeChannels(DEFAULTS, nanos::get);
-    final Connections connections = new Connections(anybody -> true);
+    public final Connections connections = new Connections(anybody -> true);
     private final Map<PublicKey, ActorRef<PeerCommand>> peers = new ConcurrentHashMap<>();
     /** Entities of channels that are to be told apart from {@link #channel}. */
-    final Map<ChannelRef, ActorRef<ChannelCommand>> others = new ConcurrentHashMap<>();
-    final ClosingListeners closingListeners = new ClosingListeners();
-    final FundingOutputs fundings = new FundingOutputs();
-    final AtomicReference<Graph> graph = new AtomicReference<>(Graph.EMPTY);
-    volatile boolean awake = true;
-    volatile Bytes keptBackup = Bytes.EMPTY;
-    final RecordingPayments payments = new RecordingPayments();
-    final HikariDataSource database;
-    final PortraitApi portrait = new PortraitApi() {
+    public final Map<ChannelRef, ActorRef<ChannelCommand>> others = new ConcurrentHashMap<>();
+    public final ClosingListeners closingListeners = new ClosingListeners();
+    public final FundingOutputs fundings = new FundingOutputs();
+    public final AtomicReference<Graph> graph = new AtomicReference<>(Graph.EMPTY);
+    public volatile boolean awake = true;
+    public volatile Bytes keptBackup = Bytes.EMPTY;
+    public final RecordingPayments payments = new RecordingPayments();
+    public final HikariDataSource database;
+    public final PortraitApi portrait = new PortraitApi() {
         private volatile NodePortrait now = new NodePortrait("hub", 0x3399ff, List.of());
 
         @Override
@@ -118,20 +118,20 @@ public final class TestHub implements AutoCloseable {
             now = to;
         }
     };
-    final NodeFeeds feeds;
-    final Tables tables;
-    final ApiServices services;
+    public final NodeFeeds feeds;
+    public final Tables tables;
+    public final ApiServices services;
     public final HubApi api;
 
     /** @param folder of the database; a second hub on the same folder is the node after a restart */
-    TestHub(Path folder) throws SQLException {
+    public TestHub(Path folder) throws SQLException {
         this(folder, ActorTestKit.create("api", ConfigFactory.parseString(
                 "akka.actor.provider = local, akka.log-dead-letters = off").withFallback(ConfigFactory.load())),
                 AllMembers::alone);
     }
 
     /** One of several processes, which share the database. */
-    TestHub(Path folder, ActorTestKit kit, BiFunction<NodeChannels, Connections, AllMembers> processes)
+    public TestHub(Path folder, ActorTestKit kit, BiFunction<NodeChannels, Connections, AllMembers> processes)
             throws SQLException {
         this.kit = kit;
         this.peer = kit.createTestProbe(PeerCommand.class);
@@ -163,7 +163,7 @@ public final class TestHub implements AutoCloseable {
         api = new HubApi(services, null, null, null);
     }
 
-    ActorRef<DirectoryLog.Message> startLog() {
+    public ActorRef<DirectoryLog.Message> startLog() {
         ActorRef<DirectoryLog.Message> log = kit.system().systemActorOf(DirectoryLog.create(tables, chain, view,
                 closingListeners, TestStates::signer, woken.ref()::tell, Duration.ofMillis(20)), "directory-log",
                 Props.empty());
@@ -172,7 +172,7 @@ public final class TestHub implements AutoCloseable {
     }
 
     /** Until the log has written down what a channel was at this revision, the how manieth that was shown. */
-    void awaitLogged(int n, long revision) {
+    public void awaitLogged(int n, long revision) {
         woken.awaitAssert(() -> {
             assertThat(tables.directory().get(TestStates.ref(n).toHex()).map(ChannelDirectory.Listing::revision))
                     .hasValue(revision);
@@ -181,7 +181,7 @@ public final class TestHub implements AutoCloseable {
     }
 
     /** The journal has a record of the channel with this number. */
-    void journal(int n, long revision) throws SQLException {
+    public void journal(int n, long revision) throws SQLException {
         try (Connection connection = database.getConnection(); PreparedStatement insert =
                 connection.prepareStatement("""
                         INSERT INTO "event_journal" ("persistence_id", "sequence_number", "writer", "write_timestamp",
@@ -208,7 +208,7 @@ public final class TestHub implements AutoCloseable {
     }
 
     /** From now on its entity says of itself what it has shown, in place of the probe. */
-    void answerAsShown(int n) {
+    public void answerAsShown(int n) {
         ChannelRef ref = TestStates.ref(n);
         others.put(ref, kit.spawn(Behaviors.receiveMessage(message -> {
             ((ChannelCommand.Query) message).replyTo().tell(
@@ -218,11 +218,11 @@ public final class TestHub implements AutoCloseable {
     }
 
     /** What the channel's entity does with each record, here one that a signature is the reason for. */
-    ChannelState record(int n, ChannelState before, Event event, Effect... effects) {
+    public ChannelState record(int n, ChannelState before, Event event, Effect... effects) {
         return record(n, before, new Command.Sign(), event, effects);
     }
 
-    ChannelState record(int n, ChannelState before, Command cause, Event event, Effect... effects) {
+    public ChannelState record(int n, ChannelState before, Command cause, Event event, Effect... effects) {
         channels.records().tell(new ChannelRecords.Step(before, cause,
                 new Decision.Recorded(Link.DOWN, List.of(event), List.of(effects)),
                 new OnionKey(TestStates.NODE_SIGNER), RECORDED_MS));
@@ -230,7 +230,7 @@ public final class TestHub implements AutoCloseable {
     }
 
     /** What the peer's entity answers from now on, in place of the probe. @param used the connection that it knows */
-    void know(PublicKey nodeId, Optional<TestConnection> used) {
+    public void know(PublicKey nodeId, Optional<TestConnection> used) {
         PeerCommand.Status status = new PeerCommand.Status(used.isPresent(),
                 used.map(connection -> PeerCommand.Address.of(connection.remote())),
                 used.map(TestConnection::incoming).orElse(false), Optional.empty(), 3, 0);
@@ -244,12 +244,12 @@ public final class TestHub implements AutoCloseable {
         })));
     }
 
-    static <T> T get(CompletionStage<T> stage) throws Exception {
+    public static <T> T get(CompletionStage<T> stage) throws Exception {
         return stage.toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     /** Until all is written that was to be by now. */
-    void awaitWritten() throws Exception {
+    public void awaitWritten() throws Exception {
         writing.submit(() -> { }).get();
     }
 
@@ -261,7 +261,7 @@ public final class TestHub implements AutoCloseable {
     }
 
     /** What a call tells its channel; it succeeds only when that has answered. */
-    ChannelCommand orderOf(CompletionStage<?> call) throws Exception {
+    public ChannelCommand orderOf(CompletionStage<?> call) throws Exception {
         ChannelCommand.Order order = channel.expectMessageClass(ChannelCommand.Order.class);
         assertThat(call).isNotDone();
         order.replyTo().tell(new ChannelCommand.Snapshot(ChannelState.NEW, false));

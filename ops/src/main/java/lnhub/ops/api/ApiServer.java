@@ -1,6 +1,5 @@
 package lnhub.ops.api;
 
-import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
@@ -19,12 +18,9 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import lnhub.actors.api.NodeApi;
 import lnhub.ops.access.AccessCheck;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.access.UnreadAnswers;
-import lnhub.ops.metrics.HubMetrics;
 import lnhub.ops.rest.RestServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,12 +54,12 @@ public final class ApiServer implements AutoCloseable {
      * @param rest for REST
      * @throws IOException when a port cannot be listened on
      */
-    public static ApiServer start(InetSocketAddress rpc, InetSocketAddress rest, NodeApi node, ServerAccess access,
-            ProcessControl process) throws IOException {
+    public static ApiServer start(InetSocketAddress rpc, InetSocketAddress rest, List<ServerServiceDefinition> services,
+            ServerAccess access) throws IOException {
         GrpcLog.install();
         ApiServer server = new ApiServer();
         try {
-            server.serve(rpc, rest, node, access, process);
+            server.serve(rpc, rest, services, access);
             return server;
         } catch (IOException | RuntimeException e) {
             server.close();
@@ -71,8 +67,8 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    private void serve(InetSocketAddress rpc, InetSocketAddress rest, NodeApi node, ServerAccess access,
-            ProcessControl process) throws IOException {
+    private void serve(InetSocketAddress rpc, InetSocketAddress rest, List<ServerServiceDefinition> unguarded,
+            ServerAccess access) throws IOException {
         ExecutorService handlers = Executors.newFixedThreadPool(
                 Math.max(2, Runtime.getRuntime().availableProcessors()),
                 Thread.ofPlatform().daemon().name("api-", 0).factory());
@@ -80,10 +76,8 @@ public final class ApiServer implements AutoCloseable {
         AccessCheck check = new AccessCheck(access.bakery());
         Strangers strangers = new Strangers(check, handlers);
         UnreadAnswers unread = new UnreadAnswers();
-        HubMetrics metrics = new HubMetrics(node, process.databaseChecks());
-        ends.push(metrics::close);
         RevokedCalls revoked = new RevokedCalls(access.bakery().keys());
-        List<ServerServiceDefinition> services = services(node, access, metrics, process)
+        List<ServerServiceDefinition> services = unguarded.stream().map(UnreadRequest::withoutMacaroon)
                 .map(service -> ServerInterceptors.intercept(service, unread, new UnsignedNumbers(), revoked, check))
                 .toList();
         SslContext tls = GrpcSslContexts.configure(SslContextBuilder.forServer(access.identity())).build();
@@ -102,21 +96,6 @@ public final class ApiServer implements AutoCloseable {
         ends.push(() -> end(server::shutdown, server::awaitTermination, server::shutdownNow));
         address = (InetSocketAddress) server.getListenSockets().getFirst();
         restAddress = gateway(rest, services, access, handlers);
-    }
-
-    private static Stream<BindableService> services(NodeApi node, ServerAccess access, HubMetrics metrics,
-            ProcessControl process) {
-        OpenStreams streams = new OpenStreams();
-        MacaroonCalls macaroons = new MacaroonCalls(access, process.upgrades());
-        return Stream.of(UnreadRequest.inAllOf(new StateService(node)),
-                new LightningService(node, macaroons, streams, process.log()),
-                new RouterService(node, streams), new ChainNotifierService(node, streams),
-                // Some tools follow every open invoice by a stream, and begin them anew whenever they are looked at.
-                new InvoicesService(node, new OpenStreams()), new VersionService(node), new WalletKitService(node),
-                new PeersService(node), new SignerService(node),
-                new HubService(node, metrics, process.upgrades(), macaroons),
-                new FeeService(node), new OfferService(node), new SpliceService(node), new BooksService(node),
-                new ChainKitService(node), new WatchtowerClientService(node), new PageService(node, process));
     }
 
     /** It calls the services as any client does, but without a network in between. */

@@ -96,8 +96,8 @@ class AccessTest extends ApiFixture {
     @Test
     void aPortThatIsTakenKeepsNobodyFromRunning() throws Exception {
         try (ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids());
-                ApiServer second = ApiServer.start(TestAccess.ANY_PORT, server.restAddress(), node, access,
-                        TestAccess.PROCESS)) {
+                ApiServer second = ApiServer.start(TestAccess.ANY_PORT, server.restAddress(),
+                        new Services(node, access, TestAccess.PROCESS).all(), access)) {
             assertThat(second.restAddress().getPort()).isNotIn(0, server.restAddress().getPort());
         }
     }
@@ -108,8 +108,8 @@ class AccessTest extends ApiFixture {
         assertStatus(() -> plaintext(server).getInfo(GetInfoRequest.getDefaultInstance()),
                 Status.Code.UNAVAILABLE, "");
         try (ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids()).plaintextHere(true);
-                ApiServer open = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, node, access,
-                        TestAccess.PROCESS)) {
+                ApiServer open = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT,
+                        new Services(node, access, TestAccess.PROCESS).all(), access)) {
             assertThat(plaintext(open).getInfo(GetInfoRequest.getDefaultInstance()).getIdentityPubkey()).isNotEmpty();
             visitor.ifPresent(ManagedChannel::shutdownNow);
             visitor = Optional.of(TestAccess.channel(open.address(),

@@ -51,7 +51,8 @@ class PageServiceTest {
     @BeforeEach
     void start() throws Exception {
         ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids()).plaintextHere(true);
-        server = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, node, access, TestAccess.PROCESS);
+        server = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT,
+                        new Services(node, access, TestAccess.PROCESS).all(), access);
         api = NettyChannelBuilder.forAddress(server.address()).usePlaintext().build();
     }
 

@@ -11,6 +11,7 @@ import java.util.Objects;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.api.ApiServer;
+import lnhub.ops.api.Services;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,8 +132,8 @@ class VerbsAccessTest extends VerbsFixture {
                 "127.0.0.1:" + server.address().getPort())).isEqualTo(1);
         assertThat(err.toString()).contains("there is no " + nowhere);
         try (ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids()).plaintextHere(true);
-                ApiServer open = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, node, access,
-                        TestAccess.PROCESS)) {
+                ApiServer open = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT,
+                        new Services(node, access, TestAccess.PROCESS).all(), access)) {
             assertThat(plain("getinfo", "--data-folder", nowhere, "--rpcserver",
                     "127.0.0.1:" + open.address().getPort())).as(err.toString()).isZero();
         }

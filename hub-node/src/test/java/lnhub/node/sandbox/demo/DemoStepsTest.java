@@ -34,6 +34,7 @@ import lnhub.ops.access.ServerAccess;
 import lnhub.ops.access.ServerNames;
 import lnhub.ops.api.ApiServer;
 import lnhub.ops.api.ProcessControl;
+import lnhub.ops.api.Services;
 import lnhub.ops.command.NodeClient;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
@@ -112,11 +113,11 @@ class DemoStepsTest {
             for (String alias : List.of("alice", "hub", "bob", "carol")) {
                 PublicKey id = PublicKey.fromHex("02" + String.format("%064x", alias.hashCode() & 0xFFFF));
                 Path data = Files.createDirectories(folder.resolve(alias));
+                ServerAccess access = ServerAccess.open(data, "regtest", ServerNames.of(List.of(), false),
+                        purpose -> Hashes.sha256(id.toArray()), new NoKeyIds());
                 ApiServer server = ApiServer.start(anyPort, anyPort,
-                        slow(alias, NodeApi.class, new SimulatedNode(simulated, alias, id)),
-                        ServerAccess.open(data, "regtest", ServerNames.of(List.of(), false),
-                                purpose -> Hashes.sha256(id.toArray()), new NoKeyIds()),
-                        new ProcessControl(List.of(), List::of, new LogLevels(), null));
+                        new Services(slow(alias, NodeApi.class, new SimulatedNode(simulated, alias, id)), access,
+                                new ProcessControl(List.of(), List::of, new LogLevels(), null)).all(), access);
                 servers.add(server);
                 // Without retries, a death shows whether the story itself takes its step up again.
                 nodes.add(fault.isDeath()
