@@ -68,7 +68,8 @@ class MacaroonRevocationTest {
         ServerAccess access = TestAccess.open(folder, "seed", ids);
         ends.push(access::close);
         ApiServer server = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT,
-                new Services(new FakeNode(), access, new ProcessControl(List.of(), List::of, TestAccess.PROCESS.log(), new FakeUpgrades(Integer.MAX_VALUE))).all(), access);
+                new Services(new FakeNode(), access, new ProcessControl(List.of(), List::of,
+                        TestAccess.PROCESS.log(), new FakeUpgrades(Integer.MAX_VALUE))).all(), access);
         ends.push(server::close);
         return new HubProcess(folder, server);
     }
