@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.NetworkApi;
@@ -37,20 +39,23 @@ final class FeeMessages {
         return ListFeesResponse.newBuilder().setMode(settings.mode().name().toLowerCase(Locale.ROOT))
                 .setFloorPpm(settings.floorPpm()).setCeilingPpm(settings.ceilingPpm())
                 .setLastRoundMs(overview.lastRound().map(Instant::toEpochMilli).orElse(0L))
-                .addAllChannels(channels(overview.channels(), network)).setRebalance(settings.rebalance())
+                .addAllChannels(channels(overview.channels(), network::peerAliases))
+                .setRebalance(settings.rebalance())
                 .setRebalanceBudgetMsat(settings.dailyBudgetMsat()).setRebalanceSpentMsat(overview.spentMsat())
                 .addAllRebalances(overview.rebalances().stream().map(FeeMessages::rebalance).toList()).build();
     }
 
     static ExplainFeesResponse explanation(FeeApi.Explanation explanation, NetworkApi network) {
-        return ExplainFeesResponse.newBuilder().setChannel(channels(List.of(explanation.channel()), network).getFirst())
+        return ExplainFeesResponse.newBuilder()
+                .setChannel(channels(List.of(explanation.channel()), network::peerAliases).getFirst())
                 .addAllDecisions(explanation.decisions().stream().map(FeeMessages::decision).toList())
                 .addAllSamples(samples(explanation.samples())).build();
     }
 
-    static List<ChannelFees> channels(List<FeeApi.ChannelFees> channels, NetworkApi network) {
+    static List<ChannelFees> channels(List<FeeApi.ChannelFees> channels,
+            Function<Set<ShortChannelId>, Map<ShortChannelId, String>> peerAliases) {
         Map<ShortChannelId, String> aliases =
-                network.peerAliases(channels.stream().map(FeeApi.ChannelFees::id).collect(Collectors.toSet()));
+                peerAliases.apply(channels.stream().map(FeeApi.ChannelFees::id).collect(Collectors.toSet()));
         return channels.stream().map(channel -> {
             ChannelFees.Builder message = ChannelFees.newBuilder().setChanId(channel.id().value())
                     .setPubKey(channel.peer().toHex()).setPeerAlias(aliases.getOrDefault(channel.id(), ""))

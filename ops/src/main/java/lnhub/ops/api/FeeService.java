@@ -58,6 +58,7 @@ final class FeeService extends FeesGrpc.FeesImplBase {
     }
 
     private PinFeesResponse changed(List<FeeApi.ChannelFees> channels) {
-        return PinFeesResponse.newBuilder().addAllChannels(FeeMessages.channels(channels, node.network())).build();
+        return PinFeesResponse.newBuilder()
+                .addAllChannels(FeeMessages.channels(channels, node.network()::peerAliases)).build();
     }
 }

@@ -27,10 +27,10 @@ record PageChannels(Earned earned, Map<ShortChannelId, String> aliases,
         Map<ShortChannelId, NetworkApi.FeeRates> rates) {
     private static final ShortChannelId UNKNOWN = new ShortChannelId(0);
 
-    static PageChannels of(List<Channel> channels, Earned earned, NetworkApi network) {
+    static PageChannels of(List<Channel> channels, Earned earned, PageSources.Graph graph) {
         return new PageChannels(earned,
-                network.peerAliases(channels.stream().map(PageChannels::id).collect(Collectors.toSet())),
-                network.feeRates());
+                graph.peerAliases().apply(channels.stream().map(PageChannels::id).collect(Collectors.toSet())),
+                graph.feeRates().get());
     }
 
     private static ShortChannelId id(Channel channel) {

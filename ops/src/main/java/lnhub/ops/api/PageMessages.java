@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import lnhub.actors.api.BooksApi;
-import lnhub.actors.api.NetworkApi;
 import lnhub.actors.api.NodeApi.Channel;
 import lnhub.actors.api.NodeApi.PendingChannel;
 import lnhub.actors.api.NodeApi.PendingState;
@@ -34,13 +33,13 @@ final class PageMessages {
     }
 
     static OverviewResponse.Builder overview(Checkup.Facts facts, List<Finding> findings, LiveForwards.Seen seen,
-            Earned earned, NetworkApi network) {
+            Earned earned, PageSources.Graph graph) {
         List<Channel> all = facts.channels().orElse(List.of());
         List<Channel> shown = PageChannels.mostEarned(all, earned, MOST_CHANNELS);
         var message = OverviewResponse.newBuilder()
                 .addAllFindings(findings.stream().map(PageMessages::finding).toList()).setLive(live(seen))
                 .setAll(sums(all))
-                .addAllChannels(shown.stream().map(PageChannels.of(shown, earned, network)::open).toList())
+                .addAllChannels(shown.stream().map(PageChannels.of(shown, earned, graph)::open).toList())
                 .addAllMembers(facts.members().stream().map(MemberMessages::one).toList());
         int height = facts.info().map(info -> {
             message.setAlias(info.alias()).setNetwork(info.network()).setBlockHeight(info.blockHeight());

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.actors.api.FeeApi;
-import lnhub.actors.api.NetworkApi;
 import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.RecentForwardsApi;
 import lnhub.ops.hubrpc.PageFeeEngine;
@@ -20,7 +19,7 @@ import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.fees.PeerSignals;
 
 /** What the page shows of recent forwards, of their failures, and of the fee engine. */
-record PageRouting(NetworkApi network) {
+record PageRouting(PageSources.Graph graph) {
     static final int FORWARDS = 8;
     private static final int REASONS = 8;
     private static final int DECISIONS = 5;
@@ -34,7 +33,7 @@ record PageRouting(NetworkApi network) {
     }
 
     List<PageForward> forwards(List<NodeApi.Forward> latest) {
-        Map<ShortChannelId, String> names = network.peerAliases(latest.stream()
+        Map<ShortChannelId, String> names = graph.peerAliases().apply(latest.stream()
                 .flatMap(forward -> Stream.of(forward.incoming(), forward.outgoing())).collect(Collectors.toSet()));
         return latest.stream().map(forward -> PageForward.newBuilder().setAtMs(forward.settled().toEpochMilli())
                 .setChanIdIn(forward.incoming().value()).setChanIdOut(forward.outgoing().value())
@@ -51,7 +50,7 @@ record PageRouting(NetworkApi network) {
                         byChannel ? List.of(count.why(), count.channel()) : List.of(count.why()), count, Count::plus));
         List<Count> shown = counts.values().stream().sorted(MOST_FIRST).limit(REASONS).toList();
         Map<ShortChannelId, String> names =
-                network.peerAliases(shown.stream().map(Count::channel).collect(Collectors.toSet()));
+                graph.peerAliases().apply(shown.stream().map(Count::channel).collect(Collectors.toSet()));
         return shown.stream().map(count -> PageRefusals.newBuilder().setWhy(count.why())
                 .setTimes(Math.clamp(count.times(), 0, Integer.MAX_VALUE)).setChanId(count.channel().value())
                 .setPeerAlias(names.getOrDefault(count.channel(), "")).build()).toList();
@@ -67,6 +66,6 @@ record PageRouting(NetworkApi network) {
                         .filter(channel -> channel.now().control() == PeerSignals.Control.PINNED).count())
                 .setRebalance(fees.settings().rebalance()).setRebalanceSpentMsat(fees.spentMsat())
                 .setRebalanceBudgetMsat(fees.settings().dailyBudgetMsat())
-                .addAllDecided(FeeMessages.channels(decided, network)).build();
+                .addAllDecided(FeeMessages.channels(decided, graph.peerAliases())).build();
     }
 }

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.NodeApi.Channel;
 import lnhub.actors.api.NodeApi.Forward;
 import lnhub.actors.api.NodeApi.NodeInfo;
@@ -51,7 +50,7 @@ final class PageService extends PageGrpc.PageImplBase {
     private static final List<Integer> PROFIT_DAYS = List.of(1, 30, 365);
     private static final List<Integer> TABLE_DAYS = List.of(Earned.DAYS, 30, 365, 0);
 
-    private final NodeApi node;
+    private final PageSources sources;
     private final InstantSource clock = InstantSource.system();
     private final Checkup checkup;
     private final LiveForwards live;
@@ -73,24 +72,24 @@ final class PageService extends PageGrpc.PageImplBase {
     private record Profits(List<Totals> totals, List<PageDay> days) {
     }
 
-    PageService(NodeApi node, ProcessControl process) {
-        this.node = node;
+    PageService(PageSources sources, ProcessControl process) {
+        this.sources = sources;
         this.checkup = new Checkup(System::nanoTime, process.misreadSettings(), process.databaseChecks());
-        this.live = new LiveForwards(updates -> node.news().htlcs(updates), clock);
-        this.info = Kept.light(node::info, System::nanoTime);
-        this.members = Kept.light(node::members, System::nanoTime);
-        this.wallet = Kept.light(node::walletBalance, System::nanoTime);
-        this.channels = Kept.heavy(node::channels, System::nanoTime);
-        this.pending = Kept.heavy(node::pendingChannels, System::nanoTime);
-        this.earned = TABLE_DAYS.stream().collect(Collectors.toMap(days -> days, days -> Kept.heavy(() -> node.books()
-                .report(Optional.of(firstOf(days)).filter(_ -> days > 0), Optional.empty()).thenApply(Earned::of),
-                System::nanoTime)));
+        this.live = new LiveForwards(sources.forwards().htlcEvents(), clock);
+        this.info = Kept.light(sources.node().info(), System::nanoTime);
+        this.members = Kept.light(sources.node().members(), System::nanoTime);
+        this.wallet = Kept.light(sources.node().wallet(), System::nanoTime);
+        this.channels = Kept.heavy(sources.node().channels(), System::nanoTime);
+        this.pending = Kept.heavy(sources.node().pending(), System::nanoTime);
+        this.earned = TABLE_DAYS.stream().collect(Collectors.toMap(days -> days, days -> Kept.heavy(() -> sources
+                .books().report().apply(Optional.of(firstOf(days)).filter(_ -> days > 0), Optional.empty())
+                .thenApply(Earned::of), System::nanoTime)));
         this.profits = Kept.heavy(this::profits, System::nanoTime);
-        this.forwards = Kept.light(() -> node.recentForwards().latest(PageRouting.FORWARDS), System::nanoTime);
-        this.failed = Kept.heavy(() -> node.recentForwards().failures(), System::nanoTime);
-        this.feeEngine = Kept.heavy(() -> node.fees().overview().thenApply(new PageRouting(node.network())::feeEngine),
-                System::nanoTime);
-        this.towers = Kept.heavy(() -> node.towers().stats(), System::nanoTime);
+        this.forwards = Kept.light(() -> sources.forwards().latest().apply(PageRouting.FORWARDS), System::nanoTime);
+        this.failed = Kept.heavy(sources.forwards().failures(), System::nanoTime);
+        this.feeEngine = Kept.heavy(() -> sources.fees().overview().get()
+                .thenApply(new PageRouting(sources.graph())::feeEngine), System::nanoTime);
+        this.towers = Kept.heavy(sources.node().towers(), System::nanoTime);
         this.overview = Kept.light(this::look, System::nanoTime);
     }
 
@@ -122,9 +121,9 @@ final class PageService extends PageGrpc.PageImplBase {
                 .thenApply(done -> {
                     var facts = new Checkup.Facts(self.join(), processes.join().orElse(List.of()), open.join(),
                             others.join().orElse(List.of()), balance.join(), failures(), backlog.join());
-                    PageRouting routing = new PageRouting(node.network());
+                    PageRouting routing = new PageRouting(sources.graph());
                     OverviewResponse.Builder message = PageMessages.overview(facts, checkup.findings(facts), seen,
-                                    fees.join().orElse(Earned.NOTHING), node.network()).setAtMs(clock.millis())
+                                    fees.join().orElse(Earned.NOTHING), sources.graph()).setAtMs(clock.millis())
                             .addAllForwards(routing.forwards(latest.join().orElse(List.of())))
                             .addAllRefusals(routing.failures(lost.join().orElse(List.of()), true))
                             .addAllFailures(routing.failures(lost.join().orElse(List.of()), false));
@@ -142,9 +141,9 @@ final class PageService extends PageGrpc.PageImplBase {
 
     private CompletionStage<Profits> profits() {
         LocalDate today = firstOf(1);
-        return node.books().totalsSince(Stream.concat(PROFIT_DAYS.stream().map(this::firstOf),
-                Stream.of(LocalDate.EPOCH)).toList()).thenCompose(totals -> node.books()
-                .days(Set.of(Account.NODE), firstOf(Earned.DAYS), today)
+        return sources.books().totalsSince().apply(Stream.concat(PROFIT_DAYS.stream().map(this::firstOf),
+                Stream.of(LocalDate.EPOCH)).toList()).thenCompose(totals -> sources.books().days()
+                .of(Set.of(Account.NODE), firstOf(Earned.DAYS), today)
                 .thenApply(days -> new Profits(totals, PageMessages.days(days, today))));
     }
 
@@ -159,7 +158,7 @@ final class PageService extends PageGrpc.PageImplBase {
         Answers.one(caller, () -> {
             Refusals.check(earned.containsKey(request.getDays()), "days must be one of " + TABLE_DAYS);
             return earned.get(request.getDays()).get(ALL_MS).thenCombine(channels.get(ALL_MS), (figures, open) ->
-                    PageChannels.of(open.orElseThrow(this::notYet), figures.orElse(Earned.NOTHING), node.network())
+                    PageChannels.of(open.orElseThrow(this::notYet), figures.orElse(Earned.NOTHING), sources.graph())
                             .all(open.get()));
         }, rows -> PageTable.page(rows, request));
     }
@@ -173,8 +172,7 @@ final class PageService extends PageGrpc.PageImplBase {
         CompletableFuture<Optional<NodeInfo>> self = info.get(PATIENCE_MS);
         CompletableFuture<Optional<Earned>> fees = earned.get(Earned.DAYS).get(PATIENCE_MS);
         return CompletableFuture.allOf(self, fees).thenCombine(channels.get(ALL_MS), (done, open) -> new PageStories(
-                node.network(), node.fees(), node.books(),
-                open.orElseThrow(this::notYet).stream().filter(wanted).toList(),
+                sources, open.orElseThrow(this::notYet).stream().filter(wanted).toList(),
                 self.join().map(NodeInfo::blockHeight).orElse(0)))
                 .thenCompose(stories -> stories.tell(fees.join().orElse(Earned.NOTHING), live.look().refusals(),
                         firstOf(1)));

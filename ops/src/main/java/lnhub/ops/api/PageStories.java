@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.HtlcEvent;
-import lnhub.actors.api.NetworkApi;
 import lnhub.actors.api.NodeApi.Channel;
 import lnhub.actors.api.NodeApi.GraphEdge;
 import lnhub.actors.api.NodeApi.Htlc;
@@ -37,7 +36,7 @@ import lnhub.protocol.units.ShortChannelId;
  *
  * @param channels all with one peer
  */
-record PageStories(NetworkApi network, FeeApi fees, BooksApi books, List<Channel> channels, int height) {
+record PageStories(PageSources sources, List<Channel> channels, int height) {
     private static final int MOST_CHANNELS = 50;
     private static final int MOST_HTLCS = 50;
     private static final int MOST_REFUSALS = 20;
@@ -58,11 +57,11 @@ record PageStories(NetworkApi network, FeeApi fees, BooksApi books, List<Channel
         }
         Set<ShortChannelId> ids = channels.stream().flatMap(channel -> channel.ids().stream())
                 .collect(Collectors.toSet());
-        PageChannels rows = PageChannels.of(channels, earned, network);
+        PageChannels rows = PageChannels.of(channels, earned, sources.graph());
         List<Channel> shown = PageChannels.mostEarned(channels, earned, MOST_CHANNELS);
         List<CompletableFuture<PageChannelStory>> told = shown.stream().map(channel -> edge(channel)
                 .thenApply(edge -> channel(channel, edge, rows)).toCompletableFuture()).toList();
-        CompletableFuture<List<BooksApi.Day>> days = orNone(books.days(shown.stream()
+        CompletableFuture<List<BooksApi.Day>> days = orNone(sources.books().days().of(shown.stream()
                 .flatMap(channel -> earned.account(channel).stream()).collect(Collectors.toSet()),
                 today.minusDays(Earned.DAYS - 1), today));
         return CompletableFuture.allOf(Stream.concat(told.stream(), Stream.of(days)).toArray(CompletableFuture[]::new))
@@ -77,8 +76,8 @@ record PageStories(NetworkApi network, FeeApi fees, BooksApi books, List<Channel
     }
 
     private CompletionStage<List<FeeApi.Sample>> samples() {
-        return orNone(channels.getFirst().shortChannelId().filter(_ -> channels.size() == 1).map(fees::samples)
-                .orElse(CompletableFuture.completedFuture(List.of())));
+        return orNone(channels.getFirst().shortChannelId().filter(_ -> channels.size() == 1)
+                .map(sources.fees().samples()).orElse(CompletableFuture.completedFuture(List.of())));
     }
 
     /** The rest is told even while the database is away. */
@@ -90,7 +89,8 @@ record PageStories(NetworkApi network, FeeApi fees, BooksApi books, List<Channel
     /** What both ends ask for; nothing when the network does not know the channel. */
     private CompletionStage<Optional<GraphEdge>> edge(Channel channel) {
         try {
-            return network.channel(channel.channelPoint()).handle((edge, unknown) -> Optional.ofNullable(edge));
+            return sources.graph().edge().apply(channel.channelPoint())
+                    .handle((edge, unknown) -> Optional.ofNullable(edge));
         } catch (Refused unknown) {
             return CompletableFuture.completedFuture(Optional.empty());
         }

@@ -11,23 +11,18 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
-import lnhub.actors.api.NodeApi;
-import lnhub.ops.page.DatabaseCheck;
 
 /**
  * What one process tells Prometheus. Micrometer tells of the JVM, by the names that everybody's dashboards know. A node
  * that nobody watches loads none of this.
  */
 public final class HubMetrics implements AutoCloseable {
-    private final NodeApi node;
-    private final Supplier<List<DatabaseCheck>> databaseChecks;
+    private final MetricSources sources;
     private final List<Runnable> ends = new ArrayList<>();
     private PrometheusMeterRegistry registry;
 
-    public HubMetrics(NodeApi node, Supplier<List<DatabaseCheck>> databaseChecks) {
-        this.node = node;
-        this.databaseChecks = databaseChecks;
+    public HubMetrics(MetricSources sources) {
+        this.sources = sources;
     }
 
     /** In Prometheus' text format. */
@@ -40,7 +35,7 @@ public final class HubMetrics implements AutoCloseable {
 
     private PrometheusMeterRegistry open() {
         PrometheusMeterRegistry opened = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        opened.getPrometheusRegistry().register(new NodeCollector(node, databaseChecks));
+        opened.getPrometheusRegistry().register(new NodeCollector(sources));
         JvmGcMetrics collections = new JvmGcMetrics();
         List.<MeterBinder>of(collections, new JvmMemoryMetrics(), new JvmThreadMetrics(), new ProcessorMetrics(),
                 new UptimeMetrics(), new FileDescriptorMetrics()).forEach(binder -> binder.bindTo(opened));

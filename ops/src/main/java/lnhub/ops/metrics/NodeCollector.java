@@ -7,18 +7,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import lnhub.actors.api.FiguresApi.ChainFigures;
 import lnhub.actors.api.FiguresApi.ChannelFigures;
 import lnhub.actors.api.FiguresApi.Figures;
 import lnhub.actors.api.FiguresApi.Held;
 import lnhub.actors.api.FiguresApi.JournalFigures;
 import lnhub.actors.api.FiguresApi.Sum;
-import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.NodeApi.WalletBalance;
 import lnhub.actors.api.NodeMember;
 import lnhub.actors.api.TowerApi;
-import lnhub.ops.page.DatabaseCheck;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.channel.enforcement.PendingClaim.WaitsFor;
 
@@ -29,37 +26,35 @@ final class NodeCollector implements MultiCollector {
     /** All channels that are not told of by themselves. */
     private static final String OTHER = "other";
 
-    private final NodeApi node;
-    private final Supplier<List<DatabaseCheck>> databaseChecks;
+    private final MetricSources sources;
     private final Latest<WalletBalance> wallet;
     private final Latest<List<NodeMember>> members;
     private final Latest<List<PendingClaim>> claims;
     private final Latest<TowerApi.Stats> towers;
 
-    NodeCollector(NodeApi node, Supplier<List<DatabaseCheck>> databaseChecks) {
-        this.node = node;
-        this.databaseChecks = databaseChecks;
-        this.wallet = new Latest<>(node::walletBalance);
-        this.members = new Latest<>(node::members);
-        this.claims = new Latest<>(node.figures()::claims);
-        this.towers = new Latest<>(() -> node.towers().stats());
+    NodeCollector(MetricSources sources) {
+        this.sources = sources;
+        this.wallet = new Latest<>(sources.wallet());
+        this.members = new Latest<>(sources.members());
+        this.claims = new Latest<>(sources.claims());
+        this.towers = new Latest<>(sources.towers());
     }
 
     @Override
     public MetricSnapshots collect() {
         Samples samples = new Samples();
-        Figures figures = node.figures().now();
+        Figures figures = sources.figures().get();
         figures.states().forEach((state, count) -> samples.gauge(Metric.CHANNELS, count, word(state)));
         figures.channels().forEach(channel -> channel(samples, channel));
         figures.failures().forEach((failure, count) ->
                 samples.count(Metric.FAILURES, count, word(failure.fault()), failure.code()));
         samples.durations(Metric.FORWARD_DURATION, figures.forwards());
         journal(samples, figures.journal());
-        databaseChecks.get().forEach(check ->
+        sources.databaseChecks().get().forEach(check ->
                 samples.gauge(Metric.DATABASE_UNSAFE, check.failed() ? 1 : 0, check.name()));
         chain(samples, figures.chain());
         claims.get().ifPresent(pending -> claims(samples, pending, figures.chain().height(),
-                node.wallet().feeWithin(1).leastPerKw()));
+                sources.mempoolMinimum().getAsInt()));
         wallet.get().ifPresent(balance -> wallet(samples, balance));
         towers.get().ifPresent(stats -> towers(samples, stats));
         members.get().ifPresent(all -> members(samples, all));

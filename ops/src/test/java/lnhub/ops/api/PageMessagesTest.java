@@ -3,6 +3,7 @@ package lnhub.ops.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,6 @@ import java.util.stream.IntStream;
 import lnhub.actors.api.HtlcEvent;
 import lnhub.actors.api.NodeApi.PendingChannel;
 import lnhub.actors.api.RecentForwardsApi;
-import lnhub.ops.FakeNode;
 import lnhub.ops.hubrpc.OverviewResponse;
 import lnhub.ops.hubrpc.PageChannel;
 import lnhub.ops.hubrpc.PageRefusals;
@@ -19,6 +19,7 @@ import lnhub.ops.page.Checkup;
 import lnhub.ops.page.Earned;
 import lnhub.ops.page.LiveForwards.Ended;
 import lnhub.ops.page.LiveForwards.Seen;
+import lnhub.ops.page.SampleNode;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.Test;
 
@@ -27,19 +28,17 @@ class PageMessagesTest {
     private static final int CHANNELS = 10_000;
     private static final String ALIAS = "\u0007".repeat(32);
 
-    private final FakeNode node = new FakeNode();
-
-    private OverviewResponse overview() {
-        node.channelCount = CHANNELS;
-        node.peerAlias = ALIAS;
-        List<PendingChannel> pending = IntStream.range(0, 100).boxed().flatMap(n ->
-                node.pendingChannels().toCompletableFuture().join().stream()).toList();
+    private static OverviewResponse overview() {
+        PageSources sources = new SamplePage(CHANNELS, ALIAS).sources();
+        List<PendingChannel> pending = Collections.nCopies(100, SampleNode.PENDING).stream().flatMap(List::stream)
+                .toList();
         Seen seen = new Seen(IntStream.range(0, 120).mapToObj(n -> new Ended(1_700_000_000L + n, 999, 999)).toList(),
                 5, 50, List.of());
-        Earned earned = Earned.of(node.books().report(Optional.empty(), Optional.empty()).toCompletableFuture().join());
+        Earned earned = Earned.of(
+                sources.books().report().apply(Optional.empty(), Optional.empty()).toCompletableFuture().join());
         return PageMessages.overview(new Checkup.Facts(Optional.empty(), List.of(),
-                Optional.of(node.channels().toCompletableFuture().join()), pending, Optional.empty(), List.of(),
-                Optional.empty()), List.of(), seen, earned, node.network()).build();
+                Optional.of(sources.node().channels().get().toCompletableFuture().join()), pending, Optional.empty(),
+                List.of(), Optional.empty()), List.of(), seen, earned, sources.graph()).build();
     }
 
     @Test
@@ -50,7 +49,7 @@ class PageMessagesTest {
         assertThat(overview.getAll().getChannels()).isEqualTo(CHANNELS);
         assertThat(overview.getAll().getActive()).isEqualTo(CHANNELS * 4 / 5);
         assertThat(overview.getAll().getCapacity()).isEqualTo(IntStream.range(0, CHANNELS)
-                .mapToLong(n -> FakeNode.channel(n).capacitySat()).sum());
+                .mapToLong(n -> SampleNode.channel(n).capacitySat()).sum());
         assertThat(overview.getOnChainList()).hasSize(50);
         StringBuilder json = new StringBuilder();
         MessageJson.gateway(overview, json::append);
@@ -60,12 +59,12 @@ class PageMessagesTest {
     @Test
     void whatFailsMostComesFirst() {
         List<RecentForwardsApi.Failures> failures = new ArrayList<>(List.of(
-                new RecentForwardsApi.Failures(0, HtlcEvent.Cause.OTHER, FakeNode.SCID, 334)));
+                new RecentForwardsApi.Failures(0, HtlcEvent.Cause.OTHER, SampleNode.SCID, 334)));
         IntStream.range(0, 100).forEach(n -> failures.add(
                 new RecentForwardsApi.Failures(0x1007, HtlcEvent.Cause.NO_SLOT, new ShortChannelId(n), n)));
-        PageRouting routing = new PageRouting(node.network());
+        PageRouting routing = new PageRouting(new SamplePage(1, "peer").sources().graph());
         PageRefusals later = PageRefusals.newBuilder().setWhy("Failed by a later node").setTimes(334)
-                .setChanId(FakeNode.SCID.value()).setPeerAlias("peer").build();
+                .setChanId(SampleNode.SCID.value()).setPeerAlias("peer").build();
 
         assertThat(routing.failures(failures, true)).hasSize(8).startsWith(later);
         assertThat(routing.failures(failures, false)).containsExactly(

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.grpc.ManagedChannel;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,21 +15,14 @@ import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import lnhub.actors.api.HtlcEvent;
 import lnhub.actors.api.HtlcEvent.Htlc;
 import lnhub.actors.api.HtlcEvent.What;
-import lnhub.ops.FakeNode;
-import lnhub.ops.TestAccess;
 import lnhub.ops.access.ClientAccess;
-import lnhub.ops.access.ServerAccess;
-import lnhub.ops.lnrpc.Channel;
-import lnhub.ops.lnrpc.LightningGrpc;
-import lnhub.ops.lnrpc.ListChannelsRequest;
-import lnhub.ops.lnrpc.WalletBalanceRequest;
-import lnhub.ops.lnrpc.WalletBalanceResponse;
+import lnhub.ops.page.SampleNode;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,27 +30,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the page shows is what the API says, and only with a macaroon. */
+/** What the page shows, and that it needs a macaroon. */
 @Timeout(60)
 class PageServiceTest {
     @TempDir
     private Path folder;
-    private final FakeNode node = new FakeNode();
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private ApiServer server;
-    private ManagedChannel api;
 
-    @BeforeEach
-    void start() throws Exception {
-        ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids()).plaintextHere(true);
-        server = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT,
-                        new Services(node, access, TestAccess.PROCESS).all(), access);
-        api = NettyChannelBuilder.forAddress(server.address()).usePlaintext().build();
+    private SamplePage serve(int channels) throws IOException {
+        SamplePage page = new SamplePage(channels, "peer");
+        server = page.serve(folder);
+        return page;
     }
 
     @AfterEach
     void stop() {
-        api.shutdownNow();
         client.shutdownNow();
         server.close();
     }
@@ -79,29 +66,20 @@ class PageServiceTest {
                 ClientAccess.of(folder).macaroon().orElseThrow()));
     }
 
-    private static void assertShows(JsonNode shown, Channel channel) {
-        assertThat(shown.path("chan_id").asText()).isEqualTo(Long.toUnsignedString(channel.getChanId()));
-        assertThat(shown.path("pub_key").asText()).isEqualTo(channel.getRemotePubkey());
-        assertThat(shown.path("active").asBoolean()).isEqualTo(channel.getActive());
-        assertThat(shown.path("capacity").asLong()).isEqualTo(channel.getCapacity());
-        assertThat(shown.path("local").asLong()).isEqualTo(channel.getLocalBalance());
-        assertThat(shown.path("remote").asLong()).isEqualTo(channel.getRemoteBalance());
-        assertThat(shown.path("htlcs").asInt()).isEqualTo(channel.getPendingHtlcsCount());
-    }
-
     @Test
-    void theOverviewHasTheFiguresOfTheApi() throws Exception {
+    void theOverviewHasEveryPart() throws Exception {
+        serve(1);
         JsonNode overview = get(200, "/hub/overview");
-        var lightning = LightningGrpc.newBlockingStub(api);
-        Channel channel = lightning.listChannels(ListChannelsRequest.getDefaultInstance()).getChannels(0);
         assertThat(overview.path("channels")).hasSize(1);
-        assertShows(overview.path("channels").path(0), channel);
-        assertThat(overview.path("channels").path(0).path("fee_msat").asLong()).isEqualTo(14 * 1_100);
-        assertThat(overview.path("all").path("local").asLong()).isEqualTo(channel.getLocalBalance());
+        JsonNode channel = overview.at("/channels/0");
+        assertThat(Stream.of("chan_id", "pub_key", "active", "capacity", "local", "remote", "htlcs"))
+                .map(field -> channel.path(field).asText()).containsExactly(Long.toString(SampleNode.SCID.value()),
+                        SampleNode.PEER.toHex(), "true", "1000000", "596530", "399000", "1");
+        assertThat(channel.path("fee_msat").asLong()).isEqualTo(14 * 1_100);
+        assertThat(overview.path("all").path("local").asLong()).isEqualTo(596_530);
         assertThat(overview.path("days")).hasSize(14).last().satisfies(today ->
                 assertThat(today.path("fee_msat").asLong()).isEqualTo(1_100));
-        WalletBalanceResponse wallet = lightning.walletBalance(WalletBalanceRequest.getDefaultInstance());
-        assertThat(overview.path("wallet").path("confirmed").asLong()).isEqualTo(wallet.getConfirmedBalance());
+        assertThat(overview.path("wallet").path("confirmed").asLong()).isEqualTo(70);
         assertThat(overview.path("wallet").path("promised_sat_per_vbyte").asInt()).isEqualTo(7);
         assertThat(overview.path("members")).hasSize(2);
         assertThat(overview.path("profits").findValuesAsText("profit_msat"))
@@ -128,7 +106,7 @@ class PageServiceTest {
         "search=+GONE, 3, 0, 52723",
         "search=1857:1:1, 1, 0, 1857"})
     void theTableSortsSearchesAndPages(String query, int count, int offset, int firstBlock) throws Exception {
-        node.channelCount = 60;
+        serve(60);
         JsonNode table = get(200, "/hub/channels?days=14&" + query);
         assertThat(table.path("count").asInt()).isEqualTo(count);
         assertThat(table.path("offset").asInt()).isEqualTo(offset);
@@ -139,16 +117,18 @@ class PageServiceTest {
     @ParameterizedTest
     @ValueSource(strings = {"sort=colour", "show=some", "days=2"})
     void theTableNamesWhatItDoesNotKnow(String query) throws Exception {
+        serve(1);
         assertThat(get(400, "/hub/channels?" + query).path("message").asText())
                 .startsWith(query.split("=")[0] + " must be one of");
     }
 
     @Test
     void aStoryIsOfAChannelOrOfAPeer() throws Exception {
+        SamplePage page = serve(1);
         get(200, "/hub/overview");
-        node.news().tell(new HtlcEvent(Optional.of(new Htlc(FakeNode.SCID, 8, 70_000, 200)), Optional.empty(),
-                new What.Refused(0x400F), FakeNode.TIME.toEpochMilli()));
-        for (String path : new String[] {"channel/" + FakeNode.SCID.value(), "peer/" + FakeNode.PEER.toHex()}) {
+        page.publish(new HtlcEvent(Optional.of(new Htlc(SampleNode.SCID, 8, 70_000, 200)), Optional.empty(),
+                new What.Refused(0x400F), SampleNode.TIME.toEpochMilli()));
+        for (String path : new String[] {"channel/" + SampleNode.SCID.value(), "peer/" + SampleNode.PEER.toHex()}) {
             JsonNode story = get(200, "/hub/" + path);
             assertThat(story.path("peer_alias").asText()).isEqualTo("peer");
             assertThat(story.path("channels")).hasSize(1);
@@ -167,18 +147,21 @@ class PageServiceTest {
     /** A page of somebody else could make a browser send what changes something. */
     @Test
     void withoutTlsThereIsNothingButThePage() throws Exception {
+        serve(1);
         assertThat(get(400, "/v1/getinfo").path("message").asText()).contains("HTTPS");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/hub/overview", "/hub/channels", "/hub/channel/5", "/hub/peer/02ab"})
     void anotherUserOfThisMachineSeesNothing(String path) throws Exception {
+        serve(1);
         assertThat(answer(401, to(path)).path("message").asText()).isEqualTo("expected 1 macaroon, got 0");
     }
 
     /** Browsers let every site open web sockets to this machine, and read what comes: only the server can refuse. */
     @Test
-    void noSiteReadsThePageOverAWebSocket() {
+    void noSiteReadsThePageOverAWebSocket() throws Exception {
+        serve(1);
         URI page = URI.create("ws://localhost:" + server.restAddress().getPort() + "/hub/overview");
         assertThatThrownBy(() -> client.newWebSocketBuilder().header("Origin", "https://evil.example")
                 .buildAsync(page, new WebSocket.Listener() { }).join())

@@ -12,8 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import lnhub.ops.FakeFigures;
-import lnhub.ops.FakeNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class DeployTest {
     static final Path FOLDER = Path.of("deploy");
     private static final Pattern RULE = Pattern.compile("(?m)^ +expr: (.+)$");
-    private static final HubMetrics METRICS = new HubMetrics(new FakeNode(), () -> FakeFigures.DATABASE);
+    private static final HubMetrics METRICS = new SampleMetrics().metrics();
     private static Map<String, Set<String>> told;
 
     @BeforeAll

@@ -7,13 +7,10 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.ops.FakeFigures;
-import lnhub.ops.FakeNode;
+import lnhub.ops.page.SampleNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -21,10 +18,10 @@ import org.junit.jupiter.api.Test;
 class HubMetricsTest {
     /** Half of what a scrape may take; ProcessFiguresTest holds the node to the other half. */
     private static final Duration TEXT_WITHIN = Duration.ofMillis(25);
-    private static final String PEER = FakeNode.PEER.toHex();
+    private static final String PEER = SampleNode.PEER.toHex();
 
-    private final FakeNode node = new FakeNode();
-    private final HubMetrics metrics = new HubMetrics(node, () -> FakeFigures.DATABASE);
+    private final SampleMetrics node = new SampleMetrics();
+    private final HubMetrics metrics = node.metrics();
 
     @AfterEach
     void close() {
@@ -77,10 +74,10 @@ class HubMetricsTest {
     /** A question that the node cannot answer now says nothing about the others. */
     @Test
     void whatIsNotKnownIsNotTold() {
-        node.refusal = Optional.of(new Refused(Refused.Code.UNAVAILABLE, "not now"));
+        node.failing = true;
         assertThat(Told.of(metrics.scrape())).containsKey("hub_chain_height")
                 .doesNotContainKeys("hub_wallet_satoshis", "hub_members");
-        node.refusal = Optional.empty();
+        node.failing = false;
         assertThat(Told.of(metrics.scrape())).containsKeys("hub_wallet_satoshis", "hub_members");
     }
 
@@ -97,7 +94,7 @@ class HubMetricsTest {
     /** As many channels as are ever named; in the thread's own time, since others use this machine too. */
     @Test
     void writingItDownIsCheap() {
-        node.figures().named = 100;
+        node.namedChannels = 100;
         ThreadMXBean thread = ManagementFactory.getThreadMXBean();
         long[] nanos = LongStream.range(0, 40).map(run -> {
             long began = thread.getCurrentThreadCpuTime();

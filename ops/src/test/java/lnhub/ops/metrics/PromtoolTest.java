@@ -11,8 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.ops.FakeFigures;
-import lnhub.ops.FakeNode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,7 +82,7 @@ class PromtoolTest {
     /** The JVM's names are Micrometer's. */
     @Test
     void theHubsMetricsAreNamedAsPrometheusAdvises() throws Exception {
-        try (HubMetrics metrics = new HubMetrics(new FakeNode(), () -> FakeFigures.DATABASE)) {
+        try (HubMetrics metrics = new SampleMetrics().metrics()) {
             passes(Files.writeString(folder.resolve("metrics"), metrics.scrape().lines()
                     .filter(line -> line.startsWith("hub_") || line.startsWith("# ") && line.contains(" hub_"))
                     .collect(Collectors.joining("\n", "", "\n"))), "check", "metrics");

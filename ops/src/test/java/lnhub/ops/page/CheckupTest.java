@@ -6,15 +6,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import lnhub.actors.api.NodeApi.Channel;
-import lnhub.actors.api.NodeApi.NodeInfo;
 import lnhub.actors.api.NodeApi.PendingChannel;
+import lnhub.actors.api.NodeApi.PendingState;
 import lnhub.actors.api.NodeApi.WalletBalance;
 import lnhub.actors.api.NodeMember;
 import lnhub.actors.api.NodeMember.State;
 import lnhub.actors.api.TowerApi;
-import lnhub.ops.FakeFigures;
-import lnhub.ops.FakeNode;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,21 +25,6 @@ class CheckupTest {
     private List<DatabaseCheck> database = List.of();
     private final Checkup checkup = new Checkup(() -> nanos, List.of(), () -> database);
 
-    private static NodeInfo info(boolean synced) {
-        NodeInfo info = new FakeNode().info().toCompletableFuture().join();
-        return new NodeInfo(info.nodeId(), info.alias(), info.rgbColor(), info.version(), info.network(),
-                info.blockHeight(), info.blockHash(), info.blockTime(), synced, true, 0, 1, 0, 1, info.uris(),
-                info.features());
-    }
-
-    private static List<Channel> channels() {
-        return new FakeNode().channels().toCompletableFuture().join();
-    }
-
-    private static List<PendingChannel> pending() {
-        return new FakeNode().pendingChannels().toCompletableFuture().join();
-    }
-
     private static NodeMember member(State state, int moving, long lagMs) {
         return new NodeMember("10.0.0.1:25520", state, true, Optional.of(new NodeMember.Hosted(64, moving, 1)),
                 Optional.of(new NodeMember.Load(1, 0.1, 1, 2, lagMs)));
@@ -50,8 +32,9 @@ class CheckupTest {
 
     private List<Finding> findings(boolean synced, NodeMember member, List<PendingChannel> pending,
             WalletBalance wallet) {
-        return checkup.findings(new Checkup.Facts(Optional.of(info(synced)), List.of(member),
-                Optional.of(channels()), pending, Optional.of(wallet), List.of(), Optional.empty()));
+        return checkup.findings(new Checkup.Facts(Optional.of(SampleNode.info(synced)), List.of(member),
+                Optional.of(List.of(SampleNode.channel(0))), pending, Optional.of(wallet), List.of(),
+                Optional.empty()));
     }
 
     @Test
@@ -62,11 +45,9 @@ class CheckupTest {
     @ParameterizedTest
     @CsvSource({"false, 1", "true, 0"})
     void aClaimThatWaitsForLowerFeesAsksForNoDeposit(boolean overBudget, int found) {
-        PendingClaim claim = new PendingClaim(FakeNode.FUNDING, 6_000, 100, Optional.of(270), Optional.empty(),
+        PendingClaim claim = new PendingClaim(SampleNode.FUNDING, 6_000, 100, Optional.of(270), Optional.empty(),
                 overBudget);
-        PendingChannel closing = new PendingChannel(pending().getLast().state(), FakeNode.FUNDING, FakeNode.PEER,
-                50_000, 0, 0, 0, 0, true, true, pending().getLast().format(), 0, 0, 0, Optional.empty(),
-                Optional.empty(), 0, 6_000, 0, 0, List.of(), List.of(claim), Optional.empty());
+        PendingChannel closing = SampleNode.pending(PendingState.FORCE_CLOSING, List.of(claim));
 
         assertThat(findings(true, member(State.UP, 0, 3), List.of(closing), RICH)).hasSize(found);
     }
@@ -80,7 +61,7 @@ class CheckupTest {
 
     @Test
     void whatMustBeDoneComesFirst() {
-        List<Finding> found = findings(true, member(State.UNREACHABLE, 7, 5_000), pending(),
+        List<Finding> found = findings(true, member(State.UNREACHABLE, 7, 5_000), SampleNode.PENDING,
                 new WalletBalance(4_000, 1_000, 0, 10_000, 0));
         assertThat(found).extracting(Finding::needed).containsExactly(true, true, true, true, false);
         assertThat(found).extracting(Finding::what).satisfiesExactly(
@@ -95,10 +76,10 @@ class CheckupTest {
 
     @Test
     void anUnsafeDatabaseIsTheFirstFindingForAsLongAsItLasts() {
-        database = FakeFigures.DATABASE;
+        database = SampleNode.DATABASE;
         assertThat(findings(true, member(State.UNREACHABLE, 0, 3), List.of(), RICH)).hasSize(2).first()
                 .isEqualTo(new Finding(true, "The database is unsafe: A standby is asynchronous.", "Wait for it."));
-        database = List.of(FakeFigures.DATABASE.getFirst());
+        database = List.of(SampleNode.DATABASE.getFirst());
         assertThat(findings(true, member(State.UP, 0, 3), List.of(), RICH)).isEmpty();
     }
 
@@ -123,9 +104,9 @@ class CheckupTest {
 
     @Test
     void aNodeWithoutChannelsIsToldToOpenOne() {
-        assertThat(checkup.findings(new Checkup.Facts(Optional.of(info(true)), List.of(), Optional.of(List.of()),
-                List.of(), Optional.of(RICH), List.of(), Optional.empty()))).singleElement().satisfies(finding ->
-                        assertThat(finding.todo()).contains("hub openchannel"));
+        assertThat(checkup.findings(new Checkup.Facts(Optional.of(SampleNode.info(true)), List.of(),
+                Optional.of(List.of()), List.of(), Optional.of(RICH), List.of(), Optional.empty()))).singleElement()
+                .satisfies(finding -> assertThat(finding.todo()).contains("hub openchannel"));
     }
 
     @ParameterizedTest

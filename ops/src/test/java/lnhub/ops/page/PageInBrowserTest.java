@@ -21,9 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import lnhub.ops.FakeNode;
 import lnhub.ops.TestAccess;
 import lnhub.ops.api.ApiServer;
+import lnhub.ops.api.SamplePage;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.command.PageLink;
 import org.junit.jupiter.api.AfterEach;
@@ -86,14 +86,8 @@ class PageInBrowserTest {
     private String link;
     private volatile String script = LOOK;
 
-    private static FakeNode node(String peerAlias) {
-        FakeNode node = new FakeNode();
-        node.peerAlias = peerAlias;
-        return node;
-    }
-
-    private ApiServer serve(FakeNode node) throws IOException {
-        ApiServer server = TestAccess.serve(node, folder);
+    private ApiServer serve(int channels, String peerAlias) throws IOException {
+        ApiServer server = new SamplePage(channels, peerAlias).serve(folder);
         try (NodeClient admin = NodeClient.of(server.address(), folder)) {
             link = "#" + PageLink.onLoopback(admin, "localhost").getFragment();
         }
@@ -166,9 +160,9 @@ class PageInBrowserTest {
 
     @Test
     void showsWhatTheApiSaysAndTakesNamesForText() throws Exception {
-        try (ApiServer server = serve(node("<img src=x onerror=\"document.body.dataset.taken=1\">"))) {
+        try (ApiServer server = serve(1, "<img src=x onerror=\"document.body.dataset.taken=1\">")) {
             address.createContext("/", asked -> pass(asked, server));
-            String page = open(link + "&channel/" + FakeNode.SCID.value());
+            String page = open(link + "&channel/" + SampleNode.SCID.value());
             assertThat(page).contains("2 things need you.", "Process 10.0.0.2:25520 does not answer.",
                     ">596,530<", ">399,000<", ">15.4<", "Incoming, 14 days", "&lt;img src=x onerror=",
                     "Fee rate: from 400 to 520 ppm", "Our balance: from 600,000 to 150,000 sat",
@@ -184,7 +178,7 @@ class PageInBrowserTest {
     @ValueSource(booleans = {true, false})
     void onlyTheLinkShowsDataAndItsMacaroonStaysInNoAddress(boolean withLink) throws Exception {
         script = "setTimeout(() => document.documentElement.dataset.address = location.href, 3000);";
-        try (ApiServer server = serve(node("a peer's alias"))) {
+        try (ApiServer server = serve(1, "a peer's alias")) {
             address.createContext("/", asked -> pass(asked, server));
             String page = open(withLink ? link : "", 5_000);
             assertThat(page.contains("a peer's alias")).isEqualTo(withLink);
@@ -196,7 +190,7 @@ class PageInBrowserTest {
 
     @Test
     void goesOnWhenAnotherProcessAnswers() throws Exception {
-        try (ApiServer dies = serve(node("as the first tells")); ApiServer lives = serve(node("as the other tells"))) {
+        try (ApiServer dies = serve(1, "as the first tells"); ApiServer lives = serve(1, "as the other tells")) {
             address.createContext("/", asked -> {
                 int look = asked.getRequestURI().getPath().endsWith("overview") ? looks.incrementAndGet()
                         : looks.get();
@@ -215,10 +209,8 @@ class PageInBrowserTest {
     @ParameterizedTest
     @ValueSource(ints = {390, 1_280})
     void aThousandChannelsAreSortedSearchedAndPagedAndFit(int width) throws Exception {
-        FakeNode node = node("a peer with 32 bytes of an alias");
-        node.channelCount = 1_000;
         script = USE_TABLE;
-        try (ApiServer server = serve(node)) {
+        try (ApiServer server = serve(1_000, "a peer with 32 bytes of an alias")) {
             address.createContext("/", asked -> pass(asked, server));
             address.createContext("/frame", asked -> {
                 try (asked) {

@@ -1,0 +1,24 @@
+package lnhub.ops.metrics;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import lnhub.actors.api.FiguresApi.Figures;
+import lnhub.actors.api.NodeApi.WalletBalance;
+import lnhub.actors.api.NodeMember;
+import lnhub.actors.api.TowerApi;
+import lnhub.ops.page.DatabaseCheck;
+import lnhub.protocol.channel.enforcement.PendingClaim;
+
+/**
+ * The queries of a scrape. None of them blocks.
+ *
+ * @param claims of the channels that this process hosts
+ * @param mempoolMinimum in satoshis per 1,000 weight units
+ */
+public record MetricSources(Supplier<Figures> figures, Supplier<CompletionStage<List<PendingClaim>>> claims,
+        IntSupplier mempoolMinimum, Supplier<CompletionStage<WalletBalance>> wallet,
+        Supplier<CompletionStage<List<NodeMember>>> members, Supplier<CompletionStage<TowerApi.Stats>> towers,
+        Supplier<List<DatabaseCheck>> databaseChecks) {
+}
