@@ -1,0 +1,131 @@
+package lnhub.ops.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.ManagedChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.peer.TestConnection;
+import lnhub.actors.rpc.TestHub;
+import lnhub.actors.rpc.TestStates;
+import lnhub.ops.TestAccess;
+import lnhub.ops.access.ClientAccess;
+import lnhub.ops.lnrpc.AbandonChannelRequest;
+import lnhub.ops.lnrpc.AliasMap;
+import lnhub.ops.lnrpc.LightningGrpc;
+import lnhub.ops.lnrpc.ListAliasesRequest;
+import lnhub.ops.lnrpc.ListPeersRequest;
+import lnhub.ops.lnrpc.NodeInfoRequest;
+import lnhub.ops.verrpc.Version;
+import lnhub.ops.verrpc.VersionRequest;
+import lnhub.ops.verrpc.VersionerGrpc;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Event;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelAnnouncement;
+import lnhub.protocol.wire.Features;
+import lnhub.protocol.wire.NodeAnnouncement;
+import lnhub.routing.graph.Channel;
+import lnhub.routing.graph.Graph;
+import lnhub.routing.graph.Node;
+import lnhub.routing.graph.UpdateBudget;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The graph and peers over gRPC, in states that a real node does not reach cheaply. */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class NetworkApiTest {
+    /** We keep a kilobyte of anybody's features. Each bit takes 16 bytes of a response, and about 100 of the heap. */
+    private static final Features ALL_BITS = Features.of(IntStream.range(0, 8 * 1_024).toArray());
+    private static final int MAX_BYTES_PER_NODE = 2_048;
+    private static final Signature SIGNED = Signature.wrap(new byte[Signature.SIZE]);
+    private static final PublicKey STRANGER = TestStates.key(7);
+
+    private TestHub hub;
+    private ApiServer server;
+    private ManagedChannel channel;
+    private LightningGrpc.LightningBlockingStub lightning;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws Exception {
+        hub = new TestHub(folder);
+        server = TestAccess.serve(hub.api, folder);
+        channel = TestAccess.channel(server.address(), ClientAccess.of(folder));
+        lightning = LightningGrpc.newBlockingStub(channel);
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        channel.shutdownNow();
+        server.close();
+        hub.close();
+    }
+
+    @Test
+    void aPeersFeatureBitsTakeLittleOfListPeers() throws Exception {
+        TestConnection.of(STRANGER, 9735, true, 0).openIn(hub.connections);
+        var listed = LightningGrpc.newFutureStub(channel).listPeers(ListPeersRequest.getDefaultInstance());
+        hub.peer.expectMessageClass(PeerCommand.Query.class, Duration.ofSeconds(60)).replyTo()
+                .tell(new PeerCommand.Status(true, Optional.empty(), true, Optional.of(ALL_BITS), 0, 0));
+
+        assertThat(listed.get().getPeers(0).containsFeatures(Features.SPLICE + 1)).isTrue();
+        assertThat(listed.get().getSerializedSize()).isLessThan(MAX_BYTES_PER_NODE);
+    }
+
+    @Test
+    void aNodesFeatureBitsTakeLittleOfTheGraph() {
+        hub.graph.set(Graph.EMPTY.with(Channel.announced(new ChannelAnnouncement(SIGNED, SIGNED, SIGNED, SIGNED,
+                Features.EMPTY, Bytes32.ZEROES, TestStates.id(9), STRANGER, TestStates.PEER, STRANGER, TestStates.PEER,
+                Bytes.EMPTY), 330)).with(new Node.Announced(new NodeAnnouncement(SIGNED, ALL_BITS, 1, STRANGER,
+                Bytes.fromHex("000000"), Bytes32.ZEROES, Bytes.EMPTY, Bytes.EMPTY), UpdateBudget.full(1, 0))));
+
+        var node = lightning.getNodeInfo(NodeInfoRequest.newBuilder().setPubKey(STRANGER.toHex()).build()).getNode();
+
+        assertThat(node.containsFeatures(Features.SPLICE + 1)).isTrue();
+        assertThat(node.getSerializedSize()).isLessThan(MAX_BYTES_PER_NODE);
+    }
+
+    @Test
+    void listAliasesHasThePrivateChannels() {
+        hub.show(1, TestStates.notPublic(1));
+        hub.show(2, TestStates.normal(2));
+        assertThat(lightning.listAliases(ListAliasesRequest.getDefaultInstance()).getAliasMapsList())
+                .containsExactly(AliasMap.newBuilder().setBaseScid(TestStates.id(1).value())
+                        .addAliases(TestStates.params(1).alias().value()).build());
+    }
+
+    @Test
+    void abandonChannelNamesTheChannel() throws Exception {
+        ChannelState unfunded = hub.show(3, TestStates.awaitingReady(3));
+        var abandoned = LightningGrpc.newFutureStub(channel).abandonChannel(AbandonChannelRequest.newBuilder()
+                .setChannelPoint(Messages.channelPoint(TestStates.funding(3))).setIKnowWhatIAmDoing(true).build());
+        hub.channel.expectMessage(Duration.ofSeconds(60), new ChannelCommand.Tell(new Command.Abandon()));
+        hub.channel.expectMessageClass(ChannelCommand.Query.class).replyTo()
+                .tell(new ChannelCommand.Snapshot(unfunded.apply(new Event.FundingAbandoned("abandoned")), true));
+        assertThat(abandoned.get().getStatus())
+                .isEqualTo("channel " + Messages.outPoint(TestStates.funding(3)) + " abandoned");
+    }
+
+    /** lndclient wants version 0.21 or later, ln-service a commit that it knows or none. */
+    @Test
+    void getVersionHasLndsNumbersAndOurText() {
+        Version version = VersionerGrpc.newBlockingStub(channel).getVersion(VersionRequest.getDefaultInstance());
+        assertThat(version.getAppMajor()).isZero();
+        assertThat(version.getAppMinor()).isEqualTo(21);
+        assertThat(version.getVersion()).isEqualTo("0.1");
+        assertThat(version.getBuildTagsList()).doesNotContain("signrpc", "lnrpc", "hubrpc", "verrpc");
+    }
+}
