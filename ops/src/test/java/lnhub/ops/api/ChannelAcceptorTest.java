@@ -1,115 +1,147 @@
 package lnhub.ops.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.grpc.StatusRuntimeException;
+import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import lnhub.actors.api.AcceptorApi.Answer;
-import lnhub.actors.api.AcceptorApi.Request;
-import lnhub.actors.api.NodeApi;
-import lnhub.ops.FakeNode;
+import lnhub.actors.acceptor.Acceptors;
+import lnhub.actors.acceptor.Verdict;
+import lnhub.actors.rpc.TestHub;
+import lnhub.actors.rpc.TestStates;
+import lnhub.ops.TestAccess;
+import lnhub.ops.access.ClientAccess;
 import lnhub.ops.lnrpc.ChannelAcceptRequest;
 import lnhub.ops.lnrpc.ChannelAcceptResponse;
-import lnhub.ops.lnrpc.CloseChannelRequest;
 import lnhub.ops.lnrpc.CommitmentType;
 import lnhub.ops.lnrpc.LightningGrpc;
-import lnhub.ops.lnrpc.OpenChannelRequest;
 import lnhub.protocol.channel.FundeeTerms;
+import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.ChannelTlvs;
+import lnhub.protocol.wire.Features;
+import lnhub.protocol.wire.OpenChannel;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Channels that peers open as a program wants them, and ours at the fee that the operator wants. */
+/** The ChannelAcceptor stream, from a peer's open_channel to the verdict that its entity gets. */
 @Timeout(120)
-class ChannelAcceptorTest extends ApiFixture {
-    private static final Object END = "the end";
+class ChannelAcceptorTest {
+    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Features ANCHORS = Features.of(Features.STATIC_REMOTEKEY, Features.ANCHORS);
 
-    private final BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ChannelAcceptRequest> requests = new LinkedBlockingQueue<>();
+    private final CompletableFuture<Void> end = new CompletableFuture<>();
+    private TestHub hub;
+    private ApiServer server;
+    private ManagedChannel channel;
+    private StreamObserver<ChannelAcceptResponse> responses;
+    private int openings;
 
-    private StreamObserver<ChannelAcceptResponse> begin() {
-        return LightningGrpc.newStub(channel).channelAcceptor(new StreamObserver<>() {
+    @BeforeEach
+    void connect(@TempDir Path folder) throws Exception {
+        hub = new TestHub(folder);
+        server = TestAccess.serve(hub.api, folder);
+        channel = TestAccess.channel(server.address(), ClientAccess.of(folder));
+        responses = LightningGrpc.newStub(channel).channelAcceptor(new StreamObserver<>() {
             @Override
             public void onNext(ChannelAcceptRequest request) {
-                heard.add(request);
+                requests.add(request);
             }
 
             @Override
             public void onError(Throwable failure) {
-                heard.add(failure);
+                end.completeExceptionally(failure);
             }
 
             @Override
             public void onCompleted() {
-                heard.add(END);
+                end.complete(null);
             }
         });
+        hub.peer.awaitAssert(SOON, () -> assertThat(propose(ANCHORS)).isNotDone());
+        requests.take();
+    }
+
+    @AfterEach
+    void stop() {
+        channel.shutdownNow();
+        server.close();
+        hub.close();
+    }
+
+    private CompletableFuture<Verdict> propose(Features channelType) {
+        PublicKey key = TestStates.PEER;
+        Bytes32 id = Hashes.sha256(Integer.toString(++openings).getBytes(StandardCharsets.US_ASCII));
+        return ((Acceptors) hub.services.channels().acceptors()).judge(key, new OpenChannel(TestStates.bytes32(7), id,
+                100_000, 5_000, 354, Long.MAX_VALUE, 1_000, 1, 253, 144, 483, key, key, key, key, key, key, 1,
+                ChannelTlvs.opening(Optional.empty(), channelType))).toCompletableFuture();
+    }
+
+    private Verdict verdict(ChannelAcceptResponse.Builder response) throws Exception {
+        CompletableFuture<Verdict> verdict = propose(ANCHORS);
+        responses.onNext(response.setPendingChanId(requests.take().getPendingChanId()).build());
+        return verdict.get();
     }
 
     private static ChannelAcceptResponse.Builder accept() {
-        return ChannelAcceptResponse.newBuilder().setAccept(true).setPendingChanId(Messages.bytes(FakeNode.SECRET));
-    }
-
-    private Answer answer() throws InterruptedException {
-        return node.acceptors().answers.poll(60, TimeUnit.SECONDS);
+        return ChannelAcceptResponse.newBuilder().setAccept(true);
     }
 
     @Test
-    void aProgramIsAskedAndAnswersOverOneCall() throws Exception {
-        StreamObserver<ChannelAcceptResponse> answers = begin();
-        node.acceptors().program.get(60, TimeUnit.SECONDS).next(new Request(FakeNode.PEER, FakeNode.HASH,
-                FakeNode.SECRET, 100_000, 5_000, 354, Long.MAX_VALUE, 1_000, 1, 253, 144, 483, 1, true, false, true,
-                false));
-        assertThat(heard.poll(60, TimeUnit.SECONDS)).isEqualTo(ChannelAcceptRequest.newBuilder()
-                .setNodePubkey(Messages.bytes(FakeNode.PEER)).setChainHash(Messages.bytes(FakeNode.HASH))
-                .setPendingChanId(Messages.bytes(FakeNode.SECRET)).setFundingAmt(100_000).setPushAmt(5_000)
-                .setDustLimit(354).setMaxValueInFlight(Long.MAX_VALUE).setChannelReserve(1_000).setMinHtlc(1)
-                .setFeePerKw(253).setCsvDelay(144).setMaxAcceptedHtlcs(483).setChannelFlags(1)
-                .setCommitmentType(CommitmentType.ANCHORS).setWantsScidAlias(true).build());
-        answers.onNext(accept().setPendingChanId(ByteString.copyFromUtf8("what?")).build());
-        answers.onNext(accept().setCsvDelay(200).setReserveSat(2_000).setInFlightMaxMsat(-1).setMaxHtlcCount(30)
-                .setMinHtlcIn(7).setMinAcceptDepth(6).setUpfrontShutdown("bcrt1q").build());
-        assertThat(answer()).isEqualTo(new Answer(FakeNode.SECRET, true, "", Optional.of("bcrt1q"),
-                new FundeeTerms(200, 2_000, Long.MAX_VALUE, 30, 7, 6)));
-        answers.onNext(accept().setAccept(false).setError("too small").build());
-        assertThat(answer().error()).isEqualTo("too small");
-        answers.onNext(accept().setZeroConf(true).build());
-        assertThat(answer().terms()).isEqualTo(FundeeTerms.TRUSTED);
-        answers.onCompleted();
-        assertThat(heard.poll(60, TimeUnit.SECONDS)).isEqualTo(END);
-        node.acceptors().left.get(60, TimeUnit.SECONDS);
+    void theClientSeesWhatThePeerProposes() throws Exception {
+        propose(Features.of(Features.STATIC_REMOTEKEY, Features.ANCHORS, Features.SCID_ALIAS));
+        assertThat(requests.take().toBuilder().clearPendingChanId().build()).isEqualTo(ChannelAcceptRequest.newBuilder()
+                .setNodePubkey(Messages.bytes(TestStates.PEER)).setChainHash(Messages.bytes(TestStates.bytes32(7)))
+                .setFundingAmt(100_000).setPushAmt(5_000).setDustLimit(354).setMaxValueInFlight(Long.MAX_VALUE)
+                .setChannelReserve(1_000).setMinHtlc(1).setFeePerKw(253).setCsvDelay(144).setMaxAcceptedHtlcs(483)
+                .setChannelFlags(1).setCommitmentType(CommitmentType.ANCHORS).setWantsScidAlias(true).build());
+
+        propose(Features.of(Features.ZERO_FEE_COMMITMENTS));
+        assertThat(requests.take().getCommitmentType()).isEqualTo(CommitmentType.ZERO_FEE_COMMITMENTS);
     }
 
     @Test
-    void zeroFeeCommitmentsHaveATypeOfTheirOwn() {
-        assertThat(AcceptorMessages.request(new Request(FakeNode.PEER, FakeNode.HASH, FakeNode.SECRET, 100_000, 0, 354,
-                1, 1_000, 1, 0, 144, 114, 1, false, false, false, true)).getCommitmentType())
-                .isEqualTo(CommitmentType.ZERO_FEE_COMMITMENTS);
+    void theResponseDecides() throws Exception {
+        // One that names no channel is ignored, as in lnd.
+        responses.onNext(accept().setPendingChanId(ByteString.copyFromUtf8("what?")).build());
+
+        assertThat(verdict(accept().setCsvDelay(200).setReserveSat(2_000).setInFlightMaxMsat(9_000).setMaxHtlcCount(30)
+                .setMinHtlcIn(7).setMinAcceptDepth(6).setUpfrontShutdown("bcrt1" + TestStates.CLOSE_SCRIPT.toHex())))
+                .isEqualTo(new Verdict.Accepted(new FundeeTerms(200, 2_000, 9_000, 30, 7, 6),
+                        Optional.of(TestStates.CLOSE_SCRIPT)));
+        assertThat(verdict(accept().setZeroConf(true)))
+                .isEqualTo(new Verdict.Accepted(FundeeTerms.TRUSTED, Optional.empty()));
+        assertThat(verdict(accept().setAccept(false).setError("too small")))
+                .isEqualTo(new Verdict.Refused("too small"));
+        assertThat(verdict(accept().setInFlightMaxMsat(-1))).as("above 2^63").isEqualTo(Verdict.REJECTED);
     }
 
     @Test
-    void aProgramThatVanishesIsAskedNoMore() throws Exception {
-        StreamObserver<ChannelAcceptResponse> answers = begin();
-        node.acceptors().program.get(60, TimeUnit.SECONDS);
-        answers.onError(new IllegalStateException("it crashes"));
-        node.acceptors().left.get(60, TimeUnit.SECONDS);
+    void aClientThatEndsItsStreamIsAskedNoMore() throws Exception {
+        responses.onCompleted();
+        end.get();
+        awaitUnregistered();
     }
 
     @Test
-    void aFeeCanBeChosenByTheBlocksThatItMayTake() {
-        OpenChannelRequest open = OpenChannelRequest.newBuilder().setTargetConf(5).setLocalFundingAmount(100_000)
-                .setNodePubkey(Messages.bytes(FakeNode.PEER)).build();
-        lightning.openChannelSync(open);
-        assertThat(node.last(NodeApi.OpenChannel.class).feeratePerKw()).isEqualTo(OptionalInt.of(500));
-        assertThatThrownBy(() -> lightning.openChannelSync(open.toBuilder().setSatPerVbyte(3).build()))
-                .isInstanceOf(StatusRuntimeException.class).hasMessageContaining("mutually exclusive");
-        lightning.closeChannel(CloseChannelRequest.newBuilder().setTargetConf(2)
-                .setChannelPoint(Messages.channelPoint(FakeNode.FUNDING)).build()).forEachRemaining(update -> { });
-        assertThat(node.last(NodeApi.CloseChannel.class).feeratePerKw()).isEqualTo(OptionalInt.of(1_250));
+    void aClientThatCrashesIsAskedNoMore() {
+        responses.onError(new IllegalStateException("it crashes"));
+        awaitUnregistered();
+    }
+
+    private void awaitUnregistered() {
+        hub.peer.awaitAssert(SOON, () -> assertThat(propose(ANCHORS)).isCompletedWithValue(Verdict.ACCEPTED));
     }
 }
