@@ -3,34 +3,30 @@ package lnhub.ops.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
-import io.grpc.CallOptions;
+import com.google.protobuf.BytesValue;
+import com.google.protobuf.Empty;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
-import io.grpc.MethodDescriptor.MethodType;
-import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.ClientCalls;
 import java.util.HexFormat;
 import java.util.Optional;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.CallPermissions;
 import lnhub.ops.access.ClientAccess;
-import lnhub.ops.access.ServerAccess;
 import lnhub.ops.lnrpc.CheckMacPermRequest;
 import lnhub.ops.lnrpc.GetInfoRequest;
-import lnhub.ops.lnrpc.GetStateRequest;
 import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.ListPermissionsRequest;
 import lnhub.ops.lnrpc.MacaroonPermission;
-import lnhub.ops.lnrpc.StateGrpc;
 import lnhub.ops.lnrpc.StopRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who is let in over gRPC, with which macaroon. */
-class AccessTest extends ApiFixture {
+class AccessTest extends TransportFixture {
     private Optional<ManagedChannel> visitor = Optional.empty();
 
     @AfterEach
@@ -52,15 +48,21 @@ class AccessTest extends ApiFixture {
 
     @Test
     void everyCallThatIsServedHasPermissions() {
-        assertThat(UnknownMethods.SERVICES).flatExtracting(service -> service.getMethods().stream()
-                .map(MethodDescriptor::getFullMethodName).toList())
+        assertThat(allMethods().map(MethodDescriptor::getFullMethodName))
                 .allSatisfy(method -> assertThat(CallPermissions.of(method)).as(method).isPresent());
     }
 
+    /** Parsing would let anybody fill the heap with unknown fields. */
+    @ParameterizedTest
+    @ValueSource(strings = {"lnrpc.State/GetState", "lnrpc.State/SubscribeState"})
+    void theStateIsAnsweredWithoutAMacaroonAndWithoutReadingTheRequest(String rpc) throws Exception {
+        call(with(Optional.empty()), method(rpc), BytesValue.of(ByteString.copyFromUtf8("an unknown field")));
+        assertThat(received).containsExactly(Received.of(rpc, ""));
+    }
+
     @Test
-    void withoutAMacaroonOnlyTheStateIsTold() throws Exception {
+    void otherCallsNeedAMacaroon() throws Exception {
         ManagedChannel nobody = with(Optional.empty());
-        StateGrpc.newBlockingStub(nobody).getState(GetStateRequest.getDefaultInstance());
         assertStatus(() -> LightningGrpc.newBlockingStub(nobody).getInfo(GetInfoRequest.getDefaultInstance()),
                 Status.Code.UNAUTHENTICATED, "expected 1 macaroon, got 0");
         ManagedChannel nonsense = with(Optional.of("xyz"));
@@ -76,28 +78,18 @@ class AccessTest extends ApiFixture {
         String forged = signer.substring(0, signer.length() - 2) + (signer.endsWith("00") ? "01" : "00");
         assertEnd(with(Optional.of(forged)), Status.Code.UNAUTHENTICATED);
         assertEnd(with(Optional.of(signer)), Status.Code.PERMISSION_DENIED);
+        assertThat(received).isEmpty();
     }
 
     private static void assertEnd(ManagedChannel client, Status.Code code) {
-        UnknownMethods.SERVICES.stream().flatMap(service -> service.getMethods().stream())
-                .filter(call -> CallPermissions.of(call.getFullMethodName()).orElseThrow().stream()
+        allMethods().filter(rpc -> CallPermissions.of(rpc.getFullMethodName()).orElseThrow().stream()
                         .anyMatch(needed -> !needed.entity().equals("signer")))
-                .forEach(call -> assertStatus(() -> ask(client, call), code, ""));
-    }
-
-    @SuppressWarnings("unchecked")
-    private static void ask(ManagedChannel client, MethodDescriptor<?, ?> method) {
-        var call = (MethodDescriptor<Message, Message>) method;
-        ClientCalls.blockingServerStreamingCall(client, call.toBuilder().setType(MethodType.SERVER_STREAMING).build(),
-                CallOptions.DEFAULT, ((PrototypeMarshaller<Message>) call.getRequestMarshaller()).getMessagePrototype())
-                .hasNext();
+                .forEach(rpc -> assertStatus(() -> call(client, rpc, Empty.getDefaultInstance()), code, ""));
     }
 
     @Test
     void aPortThatIsTakenKeepsNobodyFromRunning() throws Exception {
-        try (ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids());
-                ApiServer second = ApiServer.start(TestAccess.ANY_PORT, server.restAddress(),
-                        new Services(node, access, TestAccess.PROCESS).all(), access)) {
+        try (ApiServer second = ApiServer.start(TestAccess.ANY_PORT, server.restAddress(), services, access)) {
             assertThat(second.restAddress().getPort()).isNotIn(0, server.restAddress().getPort());
         }
     }
@@ -107,10 +99,10 @@ class AccessTest extends ApiFixture {
     void programsHereComeWithoutTlsWhereThatIsAllowed() throws Exception {
         assertStatus(() -> plaintext(server).getInfo(GetInfoRequest.getDefaultInstance()),
                 Status.Code.UNAVAILABLE, "");
-        try (ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids()).plaintextHere(true);
-                ApiServer open = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT,
-                        new Services(node, access, TestAccess.PROCESS).all(), access)) {
-            assertThat(plaintext(open).getInfo(GetInfoRequest.getDefaultInstance()).getIdentityPubkey()).isNotEmpty();
+        try (ApiServer open = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, services,
+                access.plaintextHere(true))) {
+            plaintext(open).getInfo(GetInfoRequest.getDefaultInstance());
+            assertThat(received).hasSize(1);
             visitor.ifPresent(ManagedChannel::shutdownNow);
             visitor = Optional.of(TestAccess.channel(open.address(),
                     new ClientAccess(folder.resolve("tls.cert"), Optional.empty())));

@@ -1,6 +1,6 @@
 package lnhub.ops.api;
 
-import static lnhub.ops.api.ApiFixture.assertStatus;
+import static lnhub.ops.api.TransportFixture.assertStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.CallOptions;
@@ -18,8 +18,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import lnhub.ops.FakeNode;
-import lnhub.ops.FakeUpgrades;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ClientAccess;
 import lnhub.ops.access.KeyIds;
@@ -29,6 +27,7 @@ import lnhub.ops.hubrpc.RotateMacaroonsRequest;
 import lnhub.ops.lnrpc.BakeMacaroonRequest;
 import lnhub.ops.lnrpc.DeleteMacaroonIDRequest;
 import lnhub.ops.lnrpc.GetInfoRequest;
+import lnhub.ops.lnrpc.GetInfoResponse;
 import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.MacaroonPermission;
 import lnhub.ops.lnrpc.PeerEventSubscription;
@@ -67,9 +66,10 @@ class MacaroonRevocationTest {
         Path folder = Files.createDirectories(root.resolve(name));
         ServerAccess access = TestAccess.open(folder, "seed", ids);
         ends.push(access::close);
+        Rpcs rpcs = TransportFixture.macaroonRpcs(access).immediate(LightningGrpc.getGetInfoMethod(),
+                _ -> GetInfoResponse.newBuilder().setIdentityPubkey(name).build());
         ApiServer server = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT,
-                new Services(new FakeNode(), access, new ProcessControl(List.of(), List::of,
-                        TestAccess.PROCESS.log(), new FakeUpgrades(Integer.MAX_VALUE))).all(), access);
+                TransportFixture.withAllOthers(rpcs, _ -> { }), access);
         ends.push(server::close);
         return new HubProcess(folder, server);
     }

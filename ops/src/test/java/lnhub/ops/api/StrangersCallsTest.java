@@ -39,14 +39,13 @@ import org.junit.jupiter.api.Timeout;
 /** The state is told without a macaroon: anybody who reaches the port can keep such calls open. */
 @Tag("proof")
 @Timeout(200)
-class StrangersCallsTest extends ApiFixture {
+class StrangersCallsTest extends TransportFixture {
     private static final int CALLS = 200;
 
     private ManagedChannel stranger;
 
     @BeforeEach
     void come() throws Exception {
-        node.ready.complete(null);
         stranger = TestAccess.channel(server.address(), new ClientAccess(folder.resolve("tls.cert"), Optional.empty()));
     }
 

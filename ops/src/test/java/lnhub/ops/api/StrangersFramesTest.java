@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("ci")
 @Isolated("it reads the log and the allocations of threads, which all tests share")
 @Timeout(200)
-class StrangersFramesTest extends ApiFixture {
+class StrangersFramesTest extends TransportFixture {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int DATA = 0;
     private static final int HEADERS = 1;

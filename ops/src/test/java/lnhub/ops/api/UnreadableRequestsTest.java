@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** gRPC requests that no service gets to see. */
 @Tag("ci")
-class UnreadableRequestsTest extends ApiFixture {
+class UnreadableRequestsTest extends TransportFixture {
     private static final MethodDescriptor.Marshaller<byte[]> AS_IT_IS = new MethodDescriptor.Marshaller<>() {
         @Override
         public InputStream stream(byte[] request) {
@@ -53,6 +53,7 @@ class UnreadableRequestsTest extends ApiFixture {
         assertStatus(() -> ClientCalls.blockingUnaryCall(channel, raw,
                 CallOptions.DEFAULT.withCompression(compression), request), code, cause);
 
-        assertThat(lightning.getInfo(GetInfoRequest.getDefaultInstance()).getIdentityPubkey()).isNotEmpty();
+        lightning.getInfo(GetInfoRequest.getDefaultInstance());
+        assertThat(received).extracting(Received::rpc).containsExactly("lnrpc.Lightning/GetInfo");
     }
 }

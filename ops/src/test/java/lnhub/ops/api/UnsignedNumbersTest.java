@@ -2,18 +2,9 @@ package lnhub.ops.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.Message;
-import com.google.protobuf.TextFormat;
-import io.grpc.CallOptions;
-import io.grpc.MethodDescriptor;
-import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
-import io.grpc.stub.ClientCalls;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 import lnhub.ops.lnrpc.BakeMacaroonRequest;
-import lnhub.ops.lnrpc.ForwardingHistoryRequest;
-import lnhub.ops.lnrpc.ListInvoiceRequest;
 import lnhub.ops.lnrpc.ListMacaroonIDsRequest;
 import lnhub.ops.lnrpc.MacaroonPermission;
 import org.junit.jupiter.api.Test;
@@ -21,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Unsigned numbers of requests that are negative in Java. */
-class UnsignedNumbersTest extends ApiFixture {
+class UnsignedNumbersTest extends TransportFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         lnrpc.Lightning/SendCoins           | sat_per_vbyte: %s                       | 18446744073709551615
@@ -32,32 +23,29 @@ class UnsignedNumbersTest extends ApiFixture {
         walletrpc.WalletKit/FundPsbt        | target_conf: %s                         | 4294967295
         hubrpc.Offers/ListOffers            | index_offset: %s                        | 18446744073709551615
         """)
-    void theRefusalHasTheNumberThatWasSent(String method, String request, String number) throws IOException {
-        assertRefused(UnknownMethods.SERVICES.stream().flatMap(service -> service.getMethods().stream())
-                .filter(each -> each.getFullMethodName().equals(method)).findFirst().orElseThrow(),
-                request.formatted(number), "is too large, got " + number);
+    void theRefusalHasTheNumberThatWasSent(String rpc, String request, String number) throws IOException {
+        Received sent = Received.of(rpc, request.formatted(number));
+        assertStatus(() -> call(channel, method(rpc), sent.request()), Status.Code.INVALID_ARGUMENT,
+                "is too large, got " + number);
+        assertThat(received).isEmpty();
     }
 
-    private <Q, A> void assertRefused(MethodDescriptor<Q, A> method, String text, String why) throws IOException {
-        var marshaller = (MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller();
-        Message.Builder builder = ((Message) marshaller.getMessagePrototype()).newBuilderForType();
-        TextFormat.merge(text, builder);
-        Q request = marshaller.getMessageClass().cast(builder.build());
-        assertStatus(() -> ClientCalls.blockingServerStreamingCall(channel,
-                method.toBuilder().setType(MethodType.SERVER_STREAMING).build(),
-                CallOptions.DEFAULT.withDeadlineAfter(1, TimeUnit.MINUTES), request).hasNext(),
-                Status.Code.INVALID_ARGUMENT, why);
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        lnrpc.Lightning/ListInvoices      | num_max_invoices: 0xffffffffffffffff index_offset: 0xffffffffffffffff
+        lnrpc.Lightning/ForwardingHistory | num_max_events: 0xffffffff incoming_chan_ids: 0xffffffffffffffff
+        """)
+    void idsAndLimitsMayUseTheWholeRange(String rpc, String request) throws IOException {
+        Received sent = Received.of(rpc, request);
+        call(channel, method(rpc), sent.request());
+        assertThat(received).containsExactly(sent);
     }
 
     @Test
-    void idsAndLimitsMayUseTheWholeRange() {
+    void aRootKeyIdMayUseTheWholeRange() {
         lightning.bakeMacaroon(BakeMacaroonRequest.newBuilder().setRootKeyId(-1)
                 .addPermissions(MacaroonPermission.newBuilder().setEntity("info").setAction("read")).build());
         assertThat(lightning.listMacaroonIDs(ListMacaroonIDsRequest.getDefaultInstance()).getRootKeyIdsList())
                 .contains(-1L);
-        assertThat(lightning.listInvoices(ListInvoiceRequest.newBuilder().setNumMaxInvoices(-1).setIndexOffset(-1)
-                .setReversed(true).build()).getInvoicesList()).isNotEmpty();
-        assertThat(lightning.forwardingHistory(ForwardingHistoryRequest.newBuilder().setNumMaxEvents(-1)
-                .addIncomingChanIds(-1).build()).getForwardingEventsList()).isNotEmpty();
     }
 }

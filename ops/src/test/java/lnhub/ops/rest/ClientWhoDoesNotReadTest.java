@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import lnhub.ops.FakeNode;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ClientAccess;
 import lnhub.ops.api.ApiServer;
+import lnhub.ops.api.Rpcs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +26,7 @@ class ClientWhoDoesNotReadTest {
 
     @Test
     void isHungUpOnBeforeEightyMegabytesWaitForHim() throws Exception {
-        try (ApiServer server = TestAccess.serve(new FakeNode(), folder);
+        try (ApiServer server = TestAccess.serve(new Rpcs(), folder);
                 Socket socket = TestAccess.tls(folder).getSocketFactory()
                         .createSocket(server.restAddress().getAddress(), server.restAddress().getPort())) {
             socket.getOutputStream().write(("GET /hub/page.css HTTP/1.1\r\nGrpc-Metadata-macaroon: "

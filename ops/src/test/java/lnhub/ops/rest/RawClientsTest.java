@@ -9,45 +9,31 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import lnhub.ops.FakeNode;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ClientAccess;
-import lnhub.ops.api.ApiServer;
-import org.junit.jupiter.api.AfterEach;
+import lnhub.ops.api.TransportFixture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What clients of the REST API can send that no library would. */
 @Tag("proof")
 @Timeout(100)
-class RawClientsTest {
-    @TempDir
-    private Path folder;
-    private final FakeNode node = new FakeNode();
-    private ApiServer server;
+class RawClientsTest extends TransportFixture {
     private SSLContext tls;
     private String macaroon;
 
     @BeforeEach
     void start() throws Exception {
-        server = TestAccess.serve(node, folder);
         macaroon = "Grpc-Metadata-macaroon: " + ClientAccess.of(folder).macaroon().orElseThrow() + "\r\n";
         tls = TestAccess.tls(folder);
-    }
-
-    @AfterEach
-    void stop() {
-        server.close();
     }
 
     /** @return the first line of the answer */
@@ -85,7 +71,7 @@ class RawClientsTest {
     void whatCannotBeReadIsRefusedAndNotHalfDone() throws Exception {
         String headers = macaroon + "Cookie: " + "x".repeat(70_000) + "\r\n";
         assertThat(status(post("/v1/invoices", headers, "{\"value\":\"5\"}"))).contains("400");
-        assertThat(node.asked).isEmpty();
+        assertThat(received).isEmpty();
         assertThat(status("GET /v1/payreq/100%zz HTTP/1.1\r\nHost: localhost\r\n\r\n")).contains("400");
     }
 

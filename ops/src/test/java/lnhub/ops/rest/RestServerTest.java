@@ -4,63 +4,89 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import lnhub.actors.api.NodeApi;
-import lnhub.actors.api.PeerMessage;
-import lnhub.actors.api.TransactionApi;
-import lnhub.ops.FakeNode;
+import lnhub.actors.api.NodeApi.Refused;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ClientAccess;
-import lnhub.ops.api.ApiServer;
+import lnhub.ops.api.Rpcs;
+import lnhub.ops.api.TransportFixture;
+import lnhub.ops.hubrpc.HubGrpc;
+import lnhub.ops.hubrpc.MetricsResponse;
+import lnhub.ops.lnrpc.ChannelEdge;
+import lnhub.ops.lnrpc.ChannelGraph;
+import lnhub.ops.lnrpc.Invoice;
 import lnhub.ops.lnrpc.LightningGrpc;
+import lnhub.ops.lnrpc.Payment;
+import lnhub.ops.lnrpc.PeerEvent;
 import lnhub.ops.lnrpc.SendCoinsRequest;
 import lnhub.ops.lnrpc.SendCoinsResponse;
+import lnhub.ops.routerrpc.RouterGrpc;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The REST API over real HTTP and TLS, as lnd's tools use it. */
 @Timeout(60)
-class RestServerTest {
-    private static final String PAY = "{\"payment_request\":\"lnbcrt1\",\"fee_limit_sat\":\"10\"}";
-
-    @TempDir
-    private Path folder;
-    private final FakeNode node = new FakeNode();
-    private ApiServer server;
+class RestServerTest extends TransportFixture {
+    private final CountDownLatch cancelled = new CountDownLatch(1);
     private HttpClient client;
+
+    @Override
+    protected void stub(Rpcs rpcs) {
+        rpcs.immediate(LightningGrpc.getDescribeGraphMethod(), _ -> ChannelGraph.newBuilder()
+                        .addEdges(ChannelEdge.newBuilder().setChannelId(-1)).build())
+                .immediate(LightningGrpc.getLookupInvoiceMethod(), request -> {
+                    if (!request.getRHashStr().equals("cafe")) {
+                        throw new Refused(Refused.Code.NOT_FOUND, "unable to locate invoice");
+                    }
+                    return Invoice.newBuilder().setRHash(ByteString.fromHex("cafe"))
+                            .setState(Invoice.InvoiceState.SETTLED).build();
+                })
+                .immediate(HubGrpc.getMetricsMethod(),
+                        _ -> MetricsResponse.newBuilder().setText("hub_chain_height 250.0\n").build())
+                .streaming(RouterGrpc.getSendPaymentV2Method(), (_, caller) -> {
+                    caller.onNext(Payment.newBuilder().setStatus(Payment.PaymentStatus.IN_FLIGHT).build());
+                    caller.onNext(Payment.newBuilder().setStatus(Payment.PaymentStatus.SUCCEEDED).build());
+                    caller.onCompleted();
+                })
+                .streaming(LightningGrpc.getOpenChannelMethod(), (_, caller) ->
+                        caller.onError(Status.INVALID_ARGUMENT.withDescription("no peer").asRuntimeException()))
+                .streaming(LightningGrpc.getSubscribePeerEventsMethod(), (_, caller) -> {
+                    ((ServerCallStreamObserver<PeerEvent>) caller).setOnCancelHandler(cancelled::countDown);
+                    caller.onNext(PeerEvent.getDefaultInstance());
+                });
+    }
 
     @BeforeEach
     void start() throws Exception {
-        server = TestAccess.serve(node, folder);
         client = HttpClient.newBuilder().sslContext(TestAccess.tls(folder)).build();
     }
 
     @AfterEach
     void stop() {
         client.shutdownNow();
-        server.close();
     }
 
     private HttpRequest.Builder to(String path) {
@@ -84,18 +110,41 @@ class RestServerTest {
 
     @Test
     void answersAsLndsGatewayDoes() throws Exception {
-        assertThat(answer(200, asAdmin("/v1/getinfo")).path("identity_pubkey").asText())
-                .isEqualTo(FakeNode.ID.toHex());
-        JsonNode channel = answer(200, asAdmin("/v1/channels?active_only=true")).path("channels").path(0);
-        assertThat(channel.path("chan_id").asText()).isEqualTo(Long.toString(FakeNode.SCID.value()));
-        assertThat(answer(200, asAdmin("/v1/graph")).path("edges").path(0).path("node2_policy").isNull()).isTrue();
-        assertThat(answer(200, asAdmin("/v1/channels?inactive_only=true")).path("channels")).isEmpty();
-        JsonNode invoice = answer(200, asAdmin("/v1/invoices").POST(body("{\"value\":\"5\",\"memo\":\"tea\"}")));
-        assertThat(Base64.getDecoder().decode(invoice.path("r_hash").asText())).isEqualTo(FakeNode.HASH.toArray());
-        assertThat(node.last(NodeApi.AddInvoice.class).amountMsat()).isEqualTo(5_000);
-        assertThat(answer(200, asAdmin("/v1/invoice/" + FakeNode.HASH.toHex())).path("state").asText())
-                .isEqualTo("SETTLED");
-        assertThat(answer(200, asAdmin("/v1/switch").POST(body(""))).path("forwarding_events")).isNotEmpty();
+        JsonNode edge = answer(200, asAdmin("/v1/graph")).path("edges").path(0);
+        assertThat(edge.path("channel_id").textValue()).isEqualTo("18446744073709551615");
+        assertThat(edge.path("node2_policy").isNull()).isTrue();
+        assertThat(answer(200, asAdmin("/v1/channels")).path("channels")).hasToString("[]");
+        JsonNode invoice = answer(200, asAdmin("/v1/invoice/cafe"));
+        assertThat(invoice.path("r_hash").asText()).isEqualTo("yv4=");
+        assertThat(invoice.path("state").asText()).isEqualTo("SETTLED");
+    }
+
+    /** The query of a POST is not read. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        GET /v1/channels?active_only=true | '' | lnrpc.Lightning/ListChannels | active_only: true
+        POST /v1/invoices | {"value":"5","memo":"tea"} | lnrpc.Lightning/AddInvoice | value: 5 memo: "tea"
+        POST /v1/switch | '' | lnrpc.Lightning/ForwardingHistory | ''
+        DELETE /v1/channels/ef01/1?force=true | '' | lnrpc.Lightning/CloseChannel \
+            | channel_point { funding_txid_str: "ef01" output_index: 1 } force: true
+        POST /v2/invoices/hodl | {"hash":"eA==","value":"5"} | invoicesrpc.Invoices/AddHoldInvoice | hash: "x" value: 5
+        POST /v2/invoices/cancel | {"payment_hash":"eA=="} | invoicesrpc.Invoices/CancelInvoice | payment_hash: "x"
+        POST /v2/invoices/settle | {"preimage":"eA=="} | invoicesrpc.Invoices/SettleInvoice | preimage: "x"
+        GET /v1/aliases/list | '' | lnrpc.Lightning/ListAliases | ''
+        POST /v1/custommessage | {"type":42069} | lnrpc.Lightning/SendCustomMessage | type: 42069
+        GET /v2/hub/pendingclaims | '' | hubrpc.Hub/PendingClaims | ''
+        POST /v2/hub/sendcoins | {"payment":{"amount":"5"},"request_id":"rent"} | hubrpc.Hub/SendCoins \
+            | payment { amount: 5 } request_id: "rent"
+        POST /v2/hub/sendcoins?request_id=rent | {} | hubrpc.Hub/SendCoins | ''
+        POST /v2/hub/sendmany | {"payment":{"AddrToAmount":{"a":"5"}},"request_id":"wages"} | hubrpc.Hub/SendMany \
+            | payment { AddrToAmount { key: "a" value: 5 } } request_id: "wages"
+        GET /hub/overview | '' | hubrpc.Page/Overview | ''
+        """)
+    void aRouteCallsItsRpc(String route, String json, String rpc, String request) throws Exception {
+        String[] verbAndPath = route.split(" ");
+        assertThat(client.send(asAdmin(verbAndPath[1]).method(verbAndPath[0], body(json)).build(),
+                HttpResponse.BodyHandlers.ofInputStream()).statusCode()).isEqualTo(200);
+        assertThat(received).containsExactly(Received.of(rpc, request));
     }
 
     @ParameterizedTest
@@ -114,52 +163,9 @@ class RestServerTest {
     }
 
     @Test
-    void holdInvoicesHaveTheirPaths() throws Exception {
-        String hash = Base64.getEncoder().encodeToString(FakeNode.HASH.toArray());
-        assertThat(answer(200, asAdmin("/v2/invoices/hodl").POST(body("{\"hash\":\"" + hash + "\",\"value\":\"5\"}")))
-                .path("add_index").asText()).isEqualTo("4");
-        answer(200, asAdmin("/v2/invoices/cancel").POST(body("{\"payment_hash\":\"" + hash + "\"}")));
-        assertThat(answer(404, asAdmin("/v2/invoices/settle").POST(body("{\"preimage\":\"" + hash + "\"}")))
-                .path("message").asText()).isEqualTo("unable to locate invoice");
-    }
-
-    @Test
-    void programsBesideTheNodeHaveTheirPaths() throws Exception {
-        assertThat(answer(200, asAdmin("/v1/aliases/list")).path("alias_maps").path(0).path("base_scid").asText())
-                .isEqualTo(Long.toString(FakeNode.SCID.value()));
-        String peer = Base64.getEncoder().encodeToString(FakeNode.PEER.toArray());
-        answer(200, asAdmin("/v1/custommessage").POST(body("{\"peer\":\"" + peer + "\",\"type\":42069}")));
-        assertThat(node.last(PeerMessage.class).type()).isEqualTo(42_069);
-    }
-
-    /** Who was not told what became of a payment can ask again here, too. */
-    @Test
-    void whatLndLacksHasPathsOfItsOwn() throws Exception {
-        answer(200, asAdmin("/v2/hub/sendcoins").POST(body(
-                "{\"payment\":{\"addr\":\"bcrt1qx\",\"amount\":\"5\"},\"request_id\":\"rent\"}")));
-        assertThat(node.last(NodeApi.SendCoins.class).requestId()).isEqualTo("rent");
-        answer(200, asAdmin("/v2/hub/sendmany").POST(body(
-                "{\"payment\":{\"AddrToAmount\":{\"bcrt1qx\":\"5\"}},\"request_id\":\"wages\"}")));
-        assertThat(node.last(TransactionApi.SendMany.class).requestId()).isEqualTo("wages");
-        assertThat(answer(200, asAdmin("/v2/hub/pendingclaims")).path("pending_claims").path(0).path("waits_for")
-                .asText()).isEqualTo("MATURITY");
-        answer(401, to("/v2/hub/pendingclaims"));
-    }
-
-    /** A variable that was not set, or a name in the address, where it is not read: repeated, it would pay again. */
-    @Test
-    void whoMeansToNameAPaymentAndHasNotPaysNothing() throws Exception {
-        String one = "{\"payment\":{\"addr\":\"bcrt1qx\",\"amount\":\"5\"}";
-        String several = "{\"payment\":{\"AddrToAmount\":{\"bcrt1qx\":\"5\"}}";
-        answer(400, asAdmin("/v2/hub/sendcoins").POST(body(one + ",\"request_id\":\"\"}")));
-        answer(400, asAdmin("/v2/hub/sendcoins?request_id=rent").POST(body(one + "}")));
-        assertThat(answer(400, asAdmin("/v2/hub/sendmany").POST(body(several + "}"))).path("message").asText())
-                .contains("nothing was paid", "request_id");
-    }
-
-    @Test
     void aMacaroonIsNeededHereToo() throws Exception {
-        assertThat(answer(200, to("/v1/state")).path("state").asText()).isEqualTo("RPC_ACTIVE");
+        assertThat(answer(200, to("/v1/state")).has("state")).isTrue();
+        answer(401, to("/v2/hub/pendingclaims"));
         JsonNode refused = answer(401, to("/v1/getinfo"));
         assertThat(refused.path("code").asInt()).isEqualTo(16);
         assertThat(refused.path("message").asText()).isEqualTo("expected 1 macaroon, got 0");
@@ -175,7 +181,7 @@ class RestServerTest {
         assertThat(metrics.statusCode()).isEqualTo(200);
         assertThat(metrics.headers().firstValue("Content-Type")).hasValueSatisfying(type ->
                 assertThat(type).startsWith("text/plain; version=0.0.4"));
-        assertThat(metrics.body()).contains("\nhub_chain_height 250.0\n");
+        assertThat(metrics.body()).isEqualTo("hub_chain_height 250.0\n");
         assertThat(answer(401, to("/metrics")).path("message").asText()).isEqualTo("expected 1 macaroon, got 0");
     }
 
@@ -185,7 +191,6 @@ class RestServerTest {
         assertThat(page.headers().firstValue("content-type")).contains("text/html; charset=utf-8");
         assertThat(page.body()).contains("hub/page.js");
         answer(401, to("/hub/overview"));
-        assertThat(answer(200, asAdmin("/hub/overview")).path("network").asText()).isEqualTo("regtest");
     }
 
     @Test
@@ -199,33 +204,30 @@ class RestServerTest {
                 .contains("active_only cannot be");
         answer(400, asAdmin("/v1/invoices").POST(body("{\"value\":")));
         answer(400, asAdmin("/v1/invoices").POST(body("{\"cake\":1}")));
-        answer(404, asAdmin("/v1/invoice/" + "00".repeat(32)));
+        assertThat(answer(404, asAdmin("/v1/invoice/00")).path("message").asText())
+                .isEqualTo("unable to locate invoice");
     }
 
     @Test
     void aStreamIsALineForEachUpdate() throws Exception {
         HttpResponse<Stream<String>> response = client.send(
-                asAdmin("/v2/router/send").POST(body(PAY)).build(), HttpResponse.BodyHandlers.ofLines());
+                asAdmin("/v2/router/send").POST(body("{}")).build(), HttpResponse.BodyHandlers.ofLines());
         List<String> lines = response.body().toList();
         assertThat(lines).hasSize(2);
         assertThat(new ObjectMapper().readTree(lines.getLast()).path("result").path("status").asText())
                 .isEqualTo("SUCCEEDED");
-        JsonNode failed = answer(400, asAdmin("/v2/router/send").POST(body("{\"dest\":\"eA==\"}")));
-        assertThat(failed.path("error").path("message").asText()).contains("dest must be");
-        assertThat(answer(200, asAdmin("/v1/channels/" + FakeNode.FUNDING_TEXT + "/1?force=true").DELETE()))
-                .isNotNull();
-        assertThat(node.last(NodeApi.CloseChannel.class).force()).isTrue();
+        JsonNode failed = answer(400, asAdmin("/v1/channels/stream").POST(body("{}")));
+        assertThat(failed.path("error").path("message").asText()).isEqualTo("no peer");
     }
 
     /** It has neither asked for more nor said goodbye. */
     @Test
     void aClientThatGoesAwayEndsItsStream() throws Exception {
-        node.paymentEnds = NodeApi.PaymentStatus.IN_FLIGHT;
-        HttpResponse<InputStream> response = client.send(asAdmin("/v2/router/send").POST(body(PAY)).build(),
+        HttpResponse<InputStream> response = client.send(asAdmin("/v1/peers/subscribe").build(),
                 HttpResponse.BodyHandlers.ofInputStream());
         assertThat(response.body().read()).isEqualTo('{');
         response.body().close();
-        assertThat(node.cancelled.await(50, TimeUnit.SECONDS)).isTrue();
+        assertThat(cancelled.await(50, TimeUnit.SECONDS)).isTrue();
     }
 
     /** HTTP clients repeat by themselves what is unavailable (503), and would pay twice. */

@@ -8,39 +8,32 @@ import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import javax.net.ssl.SSLSocket;
-import lnhub.ops.FakeNode;
 import lnhub.ops.TestAccess;
-import lnhub.ops.api.ApiServer;
+import lnhub.ops.api.TransportFixture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** What a stranger can make the REST port keep without ending any request. */
 @Tag("proof")
 @Isolated("it measures the heap")
 @Timeout(200)
-class StrangersBelowTheDoormanTest {
+class StrangersBelowTheDoormanTest extends TransportFixture {
     /** Of 40 bytes each: several times what the kernel takes. */
     private static final int UPDATES = 500_000;
 
     private final Socket wire = new Socket();
-    @TempDir
-    private Path folder;
-    private ApiServer server;
     private SSLSocket stranger;
 
     @BeforeEach
     void come() throws Exception {
-        server = TestAccess.serve(new FakeNode(), folder);
         wire.setSendBufferSize(1 << 16);
         wire.setSoLinger(true, 0);
         wire.setSoTimeout(60_000);
@@ -53,7 +46,6 @@ class StrangersBelowTheDoormanTest {
     @AfterEach
     void leave() throws Exception {
         wire.close();
-        server.close();
     }
 
     /** In TLS 1.3 each further "handshake" is a KeyUpdate, which Java keeps as long as the connection. */

@@ -9,9 +9,9 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
-import lnhub.ops.FakeNode;
 import lnhub.ops.TestAccess;
 import lnhub.ops.api.ApiServer;
+import lnhub.ops.api.Rpcs;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +27,7 @@ class StrangersBytesTest {
     /** Five bytes each, and each answer waits in hundreds. Counted, since over loopback the kernel takes megabytes. */
     @Test
     void whoPacksThousandsOfRequestsForKeysIntoARecordIsHungUpOn(@TempDir Path folder) throws Exception {
-        try (ApiServer server = TestAccess.serve(new FakeNode(), folder); Socket wire = new Socket()) {
+        try (ApiServer server = TestAccess.serve(new Rpcs(), folder); Socket wire = new Socket()) {
             wire.setSoTimeout(60_000);
             wire.connect(server.restAddress());
             HandMadeTls stranger = new HandMadeTls(wire);

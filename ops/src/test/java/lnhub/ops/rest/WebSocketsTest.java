@@ -4,43 +4,74 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.api.AcceptorApi.Request;
-import lnhub.actors.api.NodeApi;
-import lnhub.actors.api.NodeNews;
-import lnhub.ops.FakeNode;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ClientAccess;
-import lnhub.ops.api.ApiServer;
+import lnhub.ops.api.Rpcs;
+import lnhub.ops.api.TransportFixture;
+import lnhub.ops.lnrpc.ChannelAcceptRequest;
+import lnhub.ops.lnrpc.ChannelAcceptResponse;
+import lnhub.ops.lnrpc.GetInfoResponse;
+import lnhub.ops.lnrpc.LightningGrpc;
+import lnhub.ops.lnrpc.Payment;
+import lnhub.ops.lnrpc.PeerEvent;
+import lnhub.ops.routerrpc.RouterGrpc;
+import lnhub.ops.routerrpc.SendPaymentRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Streams over web sockets, as tools in browsers follow them. */
 @Timeout(60)
-class WebSocketsTest {
+class WebSocketsTest extends TransportFixture {
     private static final int GOODBYE = 1_000;
+    private static final ByteString PENDING_ID = ByteString.copyFromUtf8("pending");
 
-    @TempDir
-    private Path folder;
-    private final FakeNode node = new FakeNode();
-    private ApiServer server;
+    private final BlockingQueue<SendPaymentRequest> payments = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ChannelAcceptResponse> acceptorAnswers = new LinkedBlockingQueue<>();
+    private final CountDownLatch cancelled = new CountDownLatch(1);
     private HttpClient client;
     private String macaroon;
 
+    @Override
+    protected void stub(Rpcs rpcs) {
+        rpcs.immediate(LightningGrpc.getGetInfoMethod(), _ -> GetInfoResponse.newBuilder().setAlias("hub").build())
+                .streaming(RouterGrpc.getSendPaymentV2Method(), (request, caller) -> {
+                    payments.add(request);
+                    caller.onNext(Payment.newBuilder().setStatus(Payment.PaymentStatus.IN_FLIGHT).build());
+                    caller.onNext(Payment.newBuilder().setStatus(Payment.PaymentStatus.SUCCEEDED).build());
+                    caller.onCompleted();
+                })
+                .streaming(LightningGrpc.getOpenChannelMethod(), (_, caller) ->
+                        caller.onError(Status.INVALID_ARGUMENT.withDescription("no peer").asRuntimeException()))
+                .streaming(LightningGrpc.getSubscribePeerEventsMethod(), (_, caller) ->
+                        sendAndStayOpen(caller, PeerEvent.getDefaultInstance()))
+                .bidirectional(LightningGrpc.getChannelAcceptorMethod(), caller -> {
+                    sendAndStayOpen(caller, ChannelAcceptRequest.newBuilder().setPendingChanId(PENDING_ID).build());
+                    return reading(acceptorAnswers::add);
+                });
+    }
+
+    private <A> void sendAndStayOpen(StreamObserver<A> caller, A message) {
+        ((ServerCallStreamObserver<A>) caller).setOnCancelHandler(cancelled::countDown);
+        caller.onNext(message);
+    }
+
     @BeforeEach
     void start() throws Exception {
-        server = TestAccess.serve(node, folder);
         client = HttpClient.newBuilder().sslContext(TestAccess.tls(folder)).build();
         macaroon = ClientAccess.of(folder).macaroon().orElseThrow();
     }
@@ -48,7 +79,6 @@ class WebSocketsTest {
     @AfterEach
     void stop() {
         client.shutdownNow();
-        server.close();
     }
 
     /** What a client hears: messages, and at last the number that says how the socket was closed. */
@@ -104,7 +134,8 @@ class WebSocketsTest {
         assertThat(ear.json().path("result").path("status").asText()).isEqualTo("IN_FLIGHT");
         assertThat(ear.json().path("result").path("status").asText()).isEqualTo("SUCCEEDED");
         assertThat(ear.next()).isEqualTo(GOODBYE);
-        assertThat(node.last(NodeApi.SendPayment.class).feeLimitMsat()).isEqualTo(10_000);
+        assertThat(payments).containsExactly(
+                SendPaymentRequest.newBuilder().setPaymentRequest("lnbcrt1").setFeeLimitSat(10).build());
     }
 
     /** The client says nothing: all that it wants stands in the address, and its macaroon where browsers can put it. */
@@ -115,34 +146,30 @@ class WebSocketsTest {
         WebSocket socket = open(client.newWebSocketBuilder().subprotocols(protocol),
                 "/v1/peers/subscribe?method=GET", ear);
         assertThat(socket.getSubprotocol()).isEqualTo(protocol);
-        node.news().awaitListeners(1);
-        node.news().tell(new NodeNews.PeerEvent(FakeNode.PEER, true));
         assertThat(ear.json().path("result").path("type").asText()).isEqualTo("PEER_ONLINE");
         socket.sendClose(GOODBYE, "").join();
-        node.news().awaitListeners(0);
+        cancelled.await();
     }
 
     @Test
     void everyMessageIsARequestWhereTheCallTakesSeveral() throws Exception {
         Ear ear = new Ear();
         WebSocket socket = open(asAdmin(), "/v1/channels/acceptor?method=POST", ear);
-        node.acceptors().program.get(50, TimeUnit.SECONDS).next(new Request(FakeNode.PEER, FakeNode.HASH,
-                FakeNode.SECRET, 100_000, 5_000, 354, 1, 1_000, 1, 253, 144, 483, 1, true, false, false, false));
         String id = ear.json().path("result").path("pending_chan_id").asText();
-        assertThat(Base64.getDecoder().decode(id)).isEqualTo(FakeNode.SECRET.toArray());
+        assertThat(Base64.getDecoder().decode(id)).isEqualTo(PENDING_ID.toByteArray());
         for (boolean accept : new boolean[] {true, false, true}) {
             socket.sendText("{\"accept\":" + accept + ",\"pending_chan_id\":\"" + id + "\"}", true).join();
-            assertThat(node.acceptors().answers.poll(50, TimeUnit.SECONDS).accept()).isEqualTo(accept);
+            assertThat(acceptorAnswers.take().getAccept()).isEqualTo(accept);
         }
         socket.abort();
-        node.acceptors().left.get(50, TimeUnit.SECONDS);
+        cancelled.await();
     }
 
     @Test
     void aSingleAnswerIsToldAsItIs() throws Exception {
         Ear ear = new Ear();
         open(asAdmin(), "/v1/getinfo", ear);
-        assertThat(ear.json().path("identity_pubkey").asText()).isEqualTo(FakeNode.ID.toHex());
+        assertThat(ear.json().path("alias").asText()).isEqualTo("hub");
         assertThat(ear.next()).isEqualTo(GOODBYE);
     }
 
@@ -164,11 +191,19 @@ class WebSocketsTest {
         assertThat(refusal(asAdmin(), "/v1/cake", "").path("message").asText()).isEqualTo("Not Found");
         assertThat(refusal(asAdmin(), "/v2/router/send?method=POST", "{\"cake\":1}").path("code").asInt())
                 .isEqualTo(3);
-        assertThat(refusal(asAdmin(), "/v2/router/send?method=POST", "{\"dest\":\"eA==\"}")
-                .path("error").path("message").asText()).contains("dest must be");
-        assertThat(refusal(asAdmin(), "/v1/channels/acceptor?method=POST", "{\"accept\":").path("code").asInt())
-                .isEqualTo(3);
-        node.acceptors().left.get(50, TimeUnit.SECONDS);
+        assertThat(refusal(asAdmin(), "/v1/channels/stream?method=POST", "{}")
+                .path("error").path("message").asText()).isEqualTo("no peer");
+    }
+
+    @Test
+    void aMessageThatIsNoJsonEndsACallThatTakesSeveral() throws Exception {
+        Ear ear = new Ear();
+        WebSocket socket = open(asAdmin(), "/v1/channels/acceptor?method=POST", ear);
+        assertThat(ear.json().has("result")).isTrue();
+        socket.sendText("{\"accept\":", true);
+        assertThat(ear.json().path("code").asInt()).isEqualTo(3);
+        assertThat(ear.next()).isEqualTo(GOODBYE);
+        cancelled.await();
     }
 
     /** The socket is closed, as to whoever else breaks the rules. */
@@ -178,6 +213,6 @@ class WebSocketsTest {
         WebSocket socket = open(client.newWebSocketBuilder(), "/v2/router/send?method=POST", ear);
         socket.sendText("{\"payment_request\":\"" + "x".repeat(10_000) + "\"}", true);
         assertThat(ear.next()).isNotEqualTo(GOODBYE).isNotInstanceOf(String.class);
-        assertThat(node.asked).isEmpty();
+        assertThat(payments).isEmpty();
     }
 }

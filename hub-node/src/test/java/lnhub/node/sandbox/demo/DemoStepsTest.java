@@ -7,8 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -19,22 +17,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
-import lnhub.actors.api.BooksApi;
-import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.node.config.LogLevels;
 import lnhub.node.sandbox.demo.SimulatedNetwork.Fault;
 import lnhub.node.sandbox.processes.Await;
 import lnhub.ops.access.KeyIds;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.access.ServerNames;
 import lnhub.ops.api.ApiServer;
-import lnhub.ops.api.ProcessControl;
-import lnhub.ops.api.Services;
 import lnhub.ops.command.NodeClient;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
@@ -86,22 +77,10 @@ class DemoStepsTest {
     }
 
     /** A payment is left alone: no timeout of the node fails its call. */
-    private <T> T slow(String alias, Class<T> type, Object node) {
-        return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type},
-                (_, method, arguments) -> {
-                    Class<?> result = method.getReturnType();
-                    if (slowness.isPresent() && (result == CompletionStage.class || result == Subscription.class)
-                            && !Set.of("ready", "sendPayment").contains(method.getName())
-                            && failedOnce.add(alias + " " + method.getName())) {
-                        throw new CompletionException(slowness.get());
-                    }
-                    try {
-                        Object answer = method.invoke(node, arguments);
-                        return result == BooksApi.class ? slow(alias, result, answer) : answer;
-                    } catch (InvocationTargetException thrown) {
-                        throw thrown.getCause();
-                    }
-                }));
+    private void failOnceIfSlow(String alias, String rpc) {
+        if (slowness.isPresent() && !rpc.equals("SendPaymentV2") && failedOnce.add(alias + " " + rpc)) {
+            throw new CompletionException(slowness.get());
+        }
     }
 
     private Report tell(Fault fault, int payments) throws Exception {
@@ -115,9 +94,8 @@ class DemoStepsTest {
                 Path data = Files.createDirectories(folder.resolve(alias));
                 ServerAccess access = ServerAccess.open(data, "regtest", ServerNames.of(List.of(), false),
                         purpose -> Hashes.sha256(id.toArray()), new NoKeyIds());
-                ApiServer server = ApiServer.start(anyPort, anyPort,
-                        new Services(slow(alias, NodeApi.class, new SimulatedNode(simulated, alias, id)), access,
-                                new ProcessControl(List.of(), List::of, new LogLevels(), null)).all(), access);
+                SimulatedNode node = new SimulatedNode(simulated, alias, id, rpc -> failOnceIfSlow(alias, rpc));
+                ApiServer server = ApiServer.start(anyPort, anyPort, node.services(), access);
                 servers.add(server);
                 // Without retries, a death shows whether the story itself takes its step up again.
                 nodes.add(fault.isDeath()
@@ -195,8 +173,8 @@ class DemoStepsTest {
         Report report = tell(Fault.NONE, 10);
 
         assertThat(report.held()).as(told + "" + report.wrong()).isTrue();
-        assertThat(failedOnce).contains("hub check", "hub connect", "hub openChannel", "hub closeChannel",
-                "bob addInvoice");
+        assertThat(failedOnce).contains("hub CheckBooks", "hub ConnectPeer", "hub OpenChannelSync", "hub CloseChannel",
+                "bob AddInvoice");
     }
 
     @Test

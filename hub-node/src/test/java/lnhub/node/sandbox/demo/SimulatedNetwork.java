@@ -2,7 +2,6 @@ package lnhub.node.sandbox.demo;
 
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,13 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import lnhub.actors.api.NodeApi.Forward;
-import lnhub.actors.api.NodeApi.PaymentFailure;
 import lnhub.actors.api.NodeApi.Refused;
-import lnhub.protocol.crypto.PublicKey;
+import lnhub.ops.lnrpc.ForwardingEvent;
+import lnhub.ops.lnrpc.Payment;
+import lnhub.ops.lnrpc.PaymentFailureReason;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
-import lnhub.protocol.units.ShortChannelId;
 
 /** Four nodes and a chain as one set of books: what the demonstration sees, without anything behind it. */
 final class SimulatedNetwork implements DemoChain {
@@ -61,17 +59,18 @@ final class SimulatedNetwork implements DemoChain {
             return alias.equals(opener) ? other : opener;
         }
 
-        ShortChannelId shortChannelId() {
-            return ShortChannelId.of(publishedAt + 1, funding.txid().unsafeArray()[0] & 0xFF, funding.index());
+        String channelPoint() {
+            return funding.txid().reversed() + ":" + funding.index();
         }
     }
 
     final Map<String, Long> walletsSat = new HashMap<>(Map.of("alice", 0L, "hub", 0L, "bob", 0L, "carol", 0L));
     final List<Link> links = new ArrayList<>();
-    final List<Forward> forwards = new ArrayList<>();
-    final Map<PublicKey, String> aliases = new HashMap<>();
+    final List<ForwardingEvent> forwards = new ArrayList<>();
+    /** By node id, in hexadecimal. */
+    final Map<String, String> aliases = new HashMap<>();
     final Set<String> connected = new HashSet<>();
-    final Set<Bytes32> invoices = new HashSet<>();
+    final Set<String> invoices = new HashSet<>();
     /** Listed by its funder once more, and then given up. */
     Optional<Link> unsigned = Optional.empty();
     /** An opening that is listed nowhere yet, and is funded with the next one unless the connection ends before. */
@@ -131,10 +130,11 @@ final class SimulatedNetwork implements DemoChain {
         underWay = Optional.empty();
     }
 
-    synchronized Bytes32 close(OutPoint funding) {
-        Link link = links.stream().filter(l -> l.funding.equals(funding)).findFirst().orElseThrow();
+    /** @return the closing transaction */
+    synchronized Bytes32 close(String channelPoint) {
+        Link link = links.stream().filter(l -> l.channelPoint().equals(channelPoint)).findFirst().orElseThrow();
         if (link.closed) {
-            return funding.txid();
+            return link.funding.txid();
         }
         link.closed = true;
         long opener = link.msat.get(link.opener) / 1000 - CLOSE_FEE_SAT;
@@ -142,28 +142,31 @@ final class SimulatedNetwork implements DemoChain {
         walletsSat.merge(link.opener, opener, Long::sum);
         walletsSat.merge(link.other, other, Long::sum);
         feesSat += link.capacitySat - opener - other;
-        return funding.txid();
+        return link.funding.txid();
     }
 
-    /** @return the fee, or why not */
-    synchronized Object pay(String from, String to, Bytes32 hash, long amountMsat) {
+    synchronized Payment pay(String from, String to, String hash, long amountMsat) {
         if (!invoices.remove(hash) && !strikes(Fault.PAYS_WITHOUT_INVOICE)) {
-            return PaymentFailure.INCORRECT_PAYMENT_DETAILS;
+            return failed(PaymentFailureReason.FAILURE_REASON_INCORRECT_PAYMENT_DETAILS);
         }
         long feeMsat = 1_000 + amountMsat * 100 / 1_000_000;
         Optional<Link> in = usable(from, "hub", amountMsat + feeMsat);
         Optional<Link> out = usable("hub", to, amountMsat);
         if (in.isEmpty() || out.isEmpty()) {
-            return PaymentFailure.NO_ROUTE;
+            return failed(PaymentFailureReason.FAILURE_REASON_NO_ROUTE);
         }
         long lost = strikes(Fault.HUB_LOSES_A_MILLISATOSHI) ? 1 : 0;
         move(in.get(), from, "hub", amountMsat + feeMsat - lost);
         move(out.get(), "hub", to, amountMsat);
         if (!strikes(Fault.FORWARD_IS_NOT_RECORDED)) {
-            forwards.add(new Forward(in.get().shortChannelId(), out.get().shortChannelId(), 0,
-                    amountMsat + feeMsat, amountMsat, Instant.ofEpochSecond(1)));
+            forwards.add(ForwardingEvent.newBuilder().setAmtInMsat(amountMsat + feeMsat).setAmtOutMsat(amountMsat)
+                    .build());
         }
-        return feeMsat;
+        return Payment.newBuilder().setStatus(Payment.PaymentStatus.SUCCEEDED).setFeeMsat(feeMsat).build();
+    }
+
+    private static Payment failed(PaymentFailureReason reason) {
+        return Payment.newBuilder().setStatus(Payment.PaymentStatus.FAILED).setFailureReason(reason).build();
     }
 
     private Optional<Link> usable(String from, String to, long msat) {
@@ -193,8 +196,7 @@ final class SimulatedNetwork implements DemoChain {
 
     @Override
     public synchronized boolean isUnspent(String outPoint) {
-        return links.stream().anyMatch(link -> !link.closed
-                && outPoint.equals(link.funding.txid().reversed() + ":" + link.funding.index()));
+        return links.stream().anyMatch(link -> !link.closed && outPoint.equals(link.channelPoint()));
     }
 
     @Override

@@ -1,430 +1,220 @@
 package lnhub.node.sandbox.demo;
 
-import java.lang.reflect.Proxy;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.Instant;
+import com.google.protobuf.ByteString;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerServiceDefinition;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import lnhub.actors.api.AcceptorApi;
-import lnhub.actors.api.BlockApi;
-import lnhub.actors.api.BooksApi;
-import lnhub.actors.api.ChainEventApi;
-import lnhub.actors.api.ChannelBackupApi;
-import lnhub.actors.api.ExperienceApi;
-import lnhub.actors.api.FeeApi;
-import lnhub.actors.api.FiguresApi;
-import lnhub.actors.api.FundingApi;
-import lnhub.actors.api.HoldInvoiceApi;
-import lnhub.actors.api.LedgerApi;
-import lnhub.actors.api.NetworkApi;
-import lnhub.actors.api.NodeApi;
-import lnhub.actors.api.NodeMember;
-import lnhub.actors.api.NodeNews;
-import lnhub.actors.api.OfferApi;
-import lnhub.actors.api.OpeningApi;
-import lnhub.actors.api.PluginApi;
-import lnhub.actors.api.PortraitApi;
-import lnhub.actors.api.PsbtApi;
-import lnhub.actors.api.RecentForwardsApi;
-import lnhub.actors.api.RoutingApi;
-import lnhub.actors.api.SharedKeyApi;
-import lnhub.actors.api.SpliceApi;
-import lnhub.actors.api.TowerApi;
-import lnhub.actors.api.TransactionApi;
-import lnhub.actors.api.WalletApi;
+import lnhub.actors.api.NodeApi.Refused;
 import lnhub.node.sandbox.demo.SimulatedNetwork.Fault;
+import lnhub.node.sandbox.demo.SimulatedNetwork.Link;
+import lnhub.ops.api.Rpcs;
+import lnhub.ops.hubrpc.BooksGrpc;
+import lnhub.ops.hubrpc.ChannelBalanceMsat;
+import lnhub.ops.hubrpc.ChannelBalancesMsatResponse;
+import lnhub.ops.hubrpc.CheckBooksResponse;
+import lnhub.ops.hubrpc.HubGrpc;
+import lnhub.ops.hubrpc.StatsResponse;
+import lnhub.ops.lnrpc.AddInvoiceResponse;
+import lnhub.ops.lnrpc.Channel;
+import lnhub.ops.lnrpc.ChannelEdge;
+import lnhub.ops.lnrpc.ChannelGraph;
+import lnhub.ops.lnrpc.ChannelPoint;
+import lnhub.ops.lnrpc.CloseChannelRequest;
+import lnhub.ops.lnrpc.CloseStatusUpdate;
+import lnhub.ops.lnrpc.ConnectPeerRequest;
+import lnhub.ops.lnrpc.ConnectPeerResponse;
+import lnhub.ops.lnrpc.DisconnectPeerRequest;
+import lnhub.ops.lnrpc.DisconnectPeerResponse;
+import lnhub.ops.lnrpc.ForwardingHistoryRequest;
+import lnhub.ops.lnrpc.ForwardingHistoryResponse;
+import lnhub.ops.lnrpc.Invoice;
+import lnhub.ops.lnrpc.LightningGrpc;
+import lnhub.ops.lnrpc.ListChannelsRequest;
+import lnhub.ops.lnrpc.ListChannelsResponse;
+import lnhub.ops.lnrpc.ListPeersResponse;
+import lnhub.ops.lnrpc.NewAddressResponse;
+import lnhub.ops.lnrpc.OpenChannelRequest;
+import lnhub.ops.lnrpc.Payment;
+import lnhub.ops.lnrpc.Peer;
+import lnhub.ops.lnrpc.PendingChannelsResponse;
+import lnhub.ops.lnrpc.PendingChannelsResponse.PendingChannel;
+import lnhub.ops.lnrpc.PendingChannelsResponse.PendingOpenChannel;
+import lnhub.ops.lnrpc.PendingUpdate;
+import lnhub.ops.lnrpc.RoutingPolicy;
+import lnhub.ops.lnrpc.WalletBalanceResponse;
+import lnhub.ops.routerrpc.RouterGrpc;
+import lnhub.ops.routerrpc.SendPaymentRequest;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
-import lnhub.protocol.wire.Features;
 
-/** One node of a {@link SimulatedNetwork}: what the story asks for, and nothing else. */
-final class SimulatedNode implements NodeApi {
+/** One node of a {@link SimulatedNetwork}: stubs of the RPCs that the demo calls, with the fields that it reads. */
+final class SimulatedNode {
+    /** After which a channel is usable and announced. */
     private static final int CONFIRMATIONS = 6;
-    private static final int ANNOUNCED = 6;
-    private static final Instant TIME = Instant.ofEpochSecond(1_700_000_000);
 
+    private final Rpcs rpcs = new Rpcs();
     private final SimulatedNetwork network;
     private final String alias;
-    private final PublicKey nodeId;
+    private final Consumer<String> beforeCall;
     private int invoices;
 
-    SimulatedNode(SimulatedNetwork network, String alias, PublicKey nodeId) {
+    /** @param beforeCall gets the name of each RPC that is called, and may fail the call by throwing */
+    SimulatedNode(SimulatedNetwork network, String alias, PublicKey nodeId, Consumer<String> beforeCall) {
         this.network = network;
         this.alias = alias;
-        this.nodeId = nodeId;
-        network.aliases.put(nodeId, alias);
+        this.beforeCall = beforeCall;
+        network.aliases.put(nodeId.toHex(), alias);
+        stub(LightningGrpc.getNewAddressMethod(),
+                _ -> NewAddressResponse.newBuilder().setAddress("address of " + alias).build());
+        stub(LightningGrpc.getWalletBalanceMethod(), _ -> WalletBalanceResponse.newBuilder()
+                .setConfirmedBalance(network.walletsSat.get(alias)).setTotalBalance(network.walletsSat.get(alias))
+                .build());
+        stub(LightningGrpc.getConnectPeerMethod(), this::connectPeer);
+        stub(LightningGrpc.getDisconnectPeerMethod(), this::disconnectPeer);
+        stub(LightningGrpc.getListPeersMethod(), _ -> listPeers());
+        stub(LightningGrpc.getOpenChannelSyncMethod(), this::openChannel);
+        stub(LightningGrpc.getCloseChannelMethod(), this::closeChannel);
+        stub(LightningGrpc.getListChannelsMethod(), this::listChannels);
+        stub(LightningGrpc.getPendingChannelsMethod(), _ -> pendingChannels());
+        stub(LightningGrpc.getDescribeGraphMethod(), _ -> describeGraph());
+        stub(LightningGrpc.getForwardingHistoryMethod(), this::forwardingHistory);
+        stub(LightningGrpc.getAddInvoiceMethod(), this::addInvoice);
+        stub(RouterGrpc.getSendPaymentV2Method(), this::sendPayment);
+        stub(HubGrpc.getChannelBalancesMsatMethod(), _ -> channelBalances());
+        stub(HubGrpc.getStatsMethod(), _ -> StatsResponse.getDefaultInstance());
+        stub(BooksGrpc.getCheckBooksMethod(), _ -> CheckBooksResponse.getDefaultInstance());
     }
 
-    private static <T> CompletionStage<T> now(T value) {
-        return CompletableFuture.completedFuture(value);
+    List<ServerServiceDefinition> services() {
+        return rpcs.services();
     }
 
-    private static IllegalStateException notTold() {
-        return new IllegalStateException("the story does not ask for this");
+    /** The demo reads one message of each stream, so streams too get a single response. */
+    private <Q, A> void stub(MethodDescriptor<Q, A> rpc, Function<Q, A> method) {
+        rpcs.immediate(rpc, request -> {
+            beforeCall.accept(rpc.getBareMethodName());
+            synchronized (network) {
+                return method.apply(request);
+            }
+        });
     }
 
     private static Refused gone() {
         return new Refused(Refused.Code.UNAVAILABLE, "no answer");
     }
 
-    private PublicKey id(String of) {
-        return network.aliases.entrySet().stream().filter(entry -> entry.getValue().equals(of)).findFirst()
+    private String aliasOf(ByteString nodeId) {
+        return network.aliases.get(HexFormat.of().formatHex(nodeId.toByteArray()));
+    }
+
+    private String nodeIdOf(String other) {
+        return network.aliases.entrySet().stream().filter(entry -> entry.getValue().equals(other)).findFirst()
                 .orElseThrow().getKey();
     }
 
-    @Override
-    public NetworkApi network() {
-        return (NetworkApi) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {NetworkApi.class},
-                (proxy, method, arguments) -> {
-                    if (!method.getName().equals("disconnect")) {
-                        throw notTold();
-                    }
-                    network.disconnect(alias, network.aliases.get((PublicKey) arguments[0]));
-                    return now(null);
-                });
-    }
-
-    @Override
-    public LedgerApi ledger() {
-        throw notTold();
-    }
-
-    @Override
-    public WalletApi wallet() {
-        throw notTold();
-    }
-
-    @Override
-    public NodeNews news() {
-        // A server asks for it that nobody subscribes at.
-        return null;
-    }
-
-    @Override
-    public PluginApi plugins() {
-        throw notTold();
-    }
-
-    @Override
-    public FiguresApi figures() {
-        throw notTold();
-    }
-
-    @Override
-    public RoutingApi routing() {
-        throw notTold();
-    }
-
-    @Override
-    public HoldInvoiceApi holdInvoices() {
-        throw notTold();
-    }
-
-    @Override
-    public ChannelBackupApi channelBackups() {
-        throw notTold();
-    }
-
-    @Override
-    public ExperienceApi experience() {
-        throw notTold();
-    }
-
-    @Override
-    public AcceptorApi acceptors() {
-        throw notTold();
-    }
-
-    @Override
-    public BooksApi books() {
-        BooksApi.Check none = new BooksApi.Check(0, List.of(), Map.of(), List.of());
-        return (BooksApi) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {BooksApi.class},
-                (_, method, _) -> method.getName().equals("check") ? CompletableFuture.completedFuture(none)
-                        : CompletableFuture.failedFuture(notTold()));
-    }
-
-    @Override
-    public BlockApi blocks() {
-        throw notTold();
-    }
-
-    @Override
-    public TowerApi towers() {
-        throw notTold();
-    }
-
-    @Override
-    public SharedKeyApi sharedKeys() {
-        throw notTold();
-    }
-
-    @Override
-    public SpliceApi splices() {
-        throw notTold();
-    }
-
-    @Override
-    public OfferApi offers() {
-        throw notTold();
-    }
-
-    @Override
-    public FeeApi fees() {
-        throw notTold();
-    }
-
-    @Override
-    public RecentForwardsApi recentForwards() {
-        throw notTold();
-    }
-
-    @Override
-    public TransactionApi transactions() {
-        throw notTold();
-    }
-
-    @Override
-    public PortraitApi portrait() {
-        throw notTold();
-    }
-
-    @Override
-    public PsbtApi psbts() {
-        throw notTold();
-    }
-
-    @Override
-    public ChainEventApi chainEvents() {
-        throw notTold();
-    }
-
-    @Override
-    public FundingApi fundings() {
-        throw notTold();
-    }
-
-    @Override
-    public OpeningApi openings() {
-        return new OpeningApi() {
-            @Override
-            public Subscription open(OpenChannel request, Wishes wishes, Updates<OpenUpdate> updates) {
-                throw notTold();
-            }
-
-            @Override
-            public CompletionStage<Map<Bytes32, String>> memos(List<Bytes32> fundingTxids) {
-                return now(Map.of());
-            }
-        };
-    }
-
-    @Override
-    public CompletionStage<Void> ready() {
-        return now(null);
-    }
-
-    @Override
-    public CompletionStage<NodeInfo> info() {
-        return now(new NodeInfo(nodeId, alias, 0, "0", "regtest", network.height, Bytes32.ZEROES, TIME, true, true, 0,
-                0, 0, 0, List.of(), Features.EMPTY));
-    }
-
-    @Override
-    public CompletionStage<Counters> counters() {
-        return now(new Counters(0, 0, 0, 0));
-    }
-
-    @Override
-    public CompletionStage<List<NodeMember>> members() {
-        throw notTold();
-    }
-
-    @Override
-    public CompletionStage<Void> stop() {
-        throw notTold();
-    }
-
-    @Override
-    public CompletionStage<String> newAddress() {
-        return now("address of " + alias);
-    }
-
-    @Override
-    public CompletionStage<WalletBalance> walletBalance() {
-        synchronized (network) {
-            return now(new WalletBalance(network.walletsSat.get(alias), 0, 0, 0, 25_000));
+    private ConnectPeerResponse connectPeer(ConnectPeerRequest request) {
+        if (!network.connected.add(alias + network.aliases.get(request.getAddr().getPubkey()))) {
+            throw new Refused(Refused.Code.ALREADY_EXISTS, "already connected");
         }
-    }
-
-    @Override
-    public CompletionStage<Bytes32> sendCoins(SendCoins request) {
-        throw notTold();
-    }
-
-    @Override
-    public CompletionStage<Void> connect(PublicKey peer, String host, int port, Duration timeout, boolean permanent) {
-        synchronized (network) {
-            if (!network.connected.add(alias + network.aliases.get(peer))) {
-                throw new Refused(Refused.Code.ALREADY_EXISTS, "already connected");
-            }
-            if (network.dies(alias, Fault.DIES_AFTER_CONNECTING)) {
-                network.disconnect("alice", alias);
-                throw gone();
-            }
-            return now(null);
+        if (network.dies(alias, Fault.DIES_AFTER_CONNECTING)) {
+            network.disconnect("alice", alias);
+            throw gone();
         }
+        return ConnectPeerResponse.getDefaultInstance();
     }
 
-    @Override
-    public CompletionStage<List<Peer>> peers() {
-        synchronized (network) {
-            return now(network.connected.stream().filter(pair -> pair.contains(alias)).map(pair -> new Peer(nodeId,
-                    "127.0.0.1", 1, true, 0, 0, 0, 0, Duration.ZERO, 0, Features.EMPTY)).toList());
-        }
+    private DisconnectPeerResponse disconnectPeer(DisconnectPeerRequest request) {
+        network.disconnect(alias, network.aliases.get(request.getPubKey()));
+        return DisconnectPeerResponse.getDefaultInstance();
     }
 
-    @Override
-    public Subscription openChannel(OpenChannel request, Updates<OpenUpdate> updates) {
-        updates.next(new OpenUpdate.Pending(network.openOrDie(alias, network.aliases.get(request.nodeId()),
-                request.capacitySat()).orElseThrow(SimulatedNode::gone)));
-        return () -> { };
+    private ListPeersResponse listPeers() {
+        return ListPeersResponse.newBuilder().addAllPeers(network.connected.stream()
+                .filter(pair -> pair.contains(alias)).map(_ -> Peer.getDefaultInstance()).toList()).build();
     }
 
-    @Override
-    public Subscription closeChannel(CloseChannel request, Updates<CloseUpdate> updates) {
-        Bytes32 txid = network.close(request.channelPoint());
+    private ChannelPoint openChannel(OpenChannelRequest request) {
+        OutPoint funding = network.openOrDie(alias, aliasOf(request.getNodePubkey()), request.getLocalFundingAmount())
+                .orElseThrow(SimulatedNode::gone);
+        return ChannelPoint.newBuilder().setFundingTxidBytes(ByteString.copyFrom(funding.txid().toArray()))
+                .setOutputIndex(funding.index()).build();
+    }
+
+    private CloseStatusUpdate closeChannel(CloseChannelRequest request) {
+        ChannelPoint point = request.getChannelPoint();
+        Bytes32 txid = network.close(point.getFundingTxidStr() + ":" + point.getOutputIndex());
         if (network.dies(alias, Fault.DIES_AFTER_CLOSING)) {
             throw gone();
         }
-        updates.next(new CloseUpdate.Pending(txid));
-        return () -> { };
+        return CloseStatusUpdate.newBuilder()
+                .setClosePending(PendingUpdate.newBuilder().setTxid(ByteString.copyFrom(txid.toArray()))).build();
     }
 
-    private List<SimulatedNetwork.Link> links(int confirmations) {
-        return network.links.stream().filter(link -> !link.closed
-                && network.height - link.publishedAt >= confirmations).toList();
+    private Stream<Link> openLinks() {
+        return network.links.stream()
+                .filter(link -> !link.closed && network.height - link.publishedAt >= CONFIRMATIONS);
     }
 
-    @Override
-    public CompletionStage<List<Channel>> channels() {
-        Limits limits = new Limits(144, 0, 354, 0, 1, 483);
-        synchronized (network) {
-            return now(links(CONFIRMATIONS).stream().filter(link -> link.msat.containsKey(alias)).map(link ->
-                    new Channel(link.funding, Optional.of(link.shortChannelId()), id(link.peerOf(alias)), true, true,
-                            link.opener.equals(alias), link.capacitySat, link.msat.get(alias),
-                            link.msat.get(link.peerOf(alias)), 0, CommitmentFormat.STATIC_REMOTE_KEY, 0, 0, 0, 0, 0,
-                            List.of(), limits, limits, 0, Duration.ZERO, Duration.ZERO)).toList());
+    private Stream<Link> ownLinks() {
+        return openLinks().filter(link -> link.msat.containsKey(alias));
+    }
+
+    /** Every channel is active. */
+    private ListChannelsResponse listChannels(ListChannelsRequest request) {
+        return ListChannelsResponse.newBuilder().addAllChannels(ownLinks().filter(_ -> !request.getInactiveOnly())
+                .map(link -> Channel.newBuilder().setChannelPoint(link.channelPoint()).build()).toList()).build();
+    }
+
+    private ChannelBalancesMsatResponse channelBalances() {
+        return ChannelBalancesMsatResponse.newBuilder().addAllChannels(ownLinks().map(link ->
+                ChannelBalanceMsat.newBuilder().setChannelPoint(link.channelPoint())
+                        .setInitiator(link.opener.equals(alias)).setCapacityMsat(link.capacitySat * 1000)
+                        .setLocalMsat(link.msat.get(alias)).setRemoteMsat(link.msat.get(link.peerOf(alias))).build())
+                .toList()).build();
+    }
+
+    private PendingChannelsResponse pendingChannels() {
+        Stream<Link> opening = Stream.concat(network.unsigned.stream(),
+                network.links.stream().filter(link -> network.height == link.publishedAt));
+        network.unsigned = Optional.empty();
+        return PendingChannelsResponse.newBuilder().addAllPendingOpenChannels(opening
+                .filter(link -> link.opener.equals(alias))
+                .map(link -> PendingOpenChannel.newBuilder().setChannel(PendingChannel.newBuilder()
+                        .setChannelPoint(link.channelPoint()).setRemoteNodePub(nodeIdOf(link.other))).build())
+                .toList()).build();
+    }
+
+    private ChannelGraph describeGraph() {
+        ChannelEdge edge = ChannelEdge.newBuilder().setNode1Policy(RoutingPolicy.getDefaultInstance())
+                .setNode2Policy(RoutingPolicy.getDefaultInstance()).build();
+        return ChannelGraph.newBuilder().addAllEdges(openLinks().map(_ -> edge).toList()).build();
+    }
+
+    private ForwardingHistoryResponse forwardingHistory(ForwardingHistoryRequest request) {
+        return ForwardingHistoryResponse.newBuilder().addAllForwardingEvents(network.forwards.stream()
+                .skip(request.getIndexOffset()).limit(request.getNumMaxEvents()).toList()).build();
+    }
+
+    /** The payment request is the payee, the payment hash and the amount, with spaces between them. */
+    private AddInvoiceResponse addInvoice(Invoice request) {
+        String hash = alias + ++invoices;
+        network.invoices.add(hash);
+        return AddInvoiceResponse.newBuilder().setPaymentRequest(alias + " " + hash + " " + request.getValueMsat())
+                .build();
+    }
+
+    private Payment sendPayment(SendPaymentRequest request) {
+        if (request.getPaymentRequest().isEmpty()) {
+            return network.pay(alias, aliasOf(request.getDest()),
+                    HexFormat.of().formatHex(request.getPaymentHash().toByteArray()), request.getAmtMsat());
         }
-    }
-
-    @Override
-    public CompletionStage<List<PendingChannel>> pendingChannels() {
-        synchronized (network) {
-            Stream<SimulatedNetwork.Link> opening = Stream.concat(network.unsigned.stream(),
-                    network.links.stream().filter(link -> network.height == link.publishedAt));
-            network.unsigned = Optional.empty();
-            return now(opening.filter(link -> link.opener.equals(alias)).map(link -> new PendingChannel(
-                    PendingState.OPENING, link.funding, id(link.other), link.capacitySat, 0, 0, 0, 0, true, true,
-                    CommitmentFormat.ANCHORS, 0, 0, 0, Optional.empty(), Optional.empty(), CONFIRMATIONS, 0, 0, 0,
-                    List.of(), List.of(), Optional.empty())).toList());
-        }
-    }
-
-    @Override
-    public CompletionStage<List<ClosedChannel>> closedChannels() {
-        throw notTold();
-    }
-
-    @Override
-    public CompletionStage<Graph> describeGraph() {
-        Optional<Policy> policy = Optional.of(
-                new Policy(80, 1, 1, 1_000, 100, RoutingApi.InboundFee.NONE, false, TIME));
-        synchronized (network) {
-            return now(new Graph(List.of(), links(ANNOUNCED).stream().map(link -> new GraphEdge(link.shortChannelId(),
-                    Optional.empty(), id(link.opener), id(link.other), link.capacitySat, policy, policy)).toList()));
-        }
-    }
-
-    @Override
-    public CompletionStage<List<Route>> queryRoutes(QueryRoutes request) {
-        throw notTold();
-    }
-
-    @Override
-    public CompletionStage<FeeReport> feeReport() {
-        throw notTold();
-    }
-
-    @Override
-    public CompletionStage<List<PolicyFailure>> updatePolicy(Optional<OutPoint> channel, PolicyUpdate update) {
-        throw notTold();
-    }
-
-    @Override
-    public CompletionStage<ForwardingPage> forwardingHistory(ForwardingQuery query) {
-        synchronized (network) {
-            return now(new ForwardingPage(
-                    network.forwards.stream().skip(query.offset()).limit(query.limit()).toList(), Map.of()));
-        }
-    }
-
-    @Override
-    public CompletionStage<Invoice> addInvoice(AddInvoice request) {
-        synchronized (network) {
-            byte[] hash = alias.getBytes(StandardCharsets.UTF_8);
-            hash = ByteBuffer.allocate(32).put(hash).putInt(28, ++invoices).array();
-            Bytes32 paymentHash = Bytes32.wrap(hash);
-            network.invoices.add(paymentHash);
-            return now(new Invoice(paymentHash, Optional.empty(), Bytes32.ZEROES, request.amountMsat(), "",
-                    Optional.empty(), alias + " " + paymentHash + " " + request.amountMsat(), TIME, request.expiry(),
-                    18, InvoiceState.OPEN, 0, Optional.empty(), invoices, 0, Features.EMPTY, List.of(),
-                    List.of(), Optional.empty()));
-        }
-    }
-
-    @Override
-    public CompletionStage<Invoice> lookupInvoice(Bytes32 paymentHash) {
-        throw notTold();
-    }
-
-    @Override
-    public CompletionStage<DecodedInvoice> decodePayReq(String paymentRequest) {
-        throw notTold();
-    }
-
-    @Override
-    public Subscription sendPayment(SendPayment request, Updates<Payment> updates) {
-        CompletableFuture.runAsync(() -> {
-            updates.next(switch (request.target()) {
-                case PaymentTarget.ToInvoice invoice -> pay(invoice.paymentRequest().split(" "));
-                case PaymentTarget.ToNode node -> pay(network.aliases.get(node.destination()),
-                        node.paymentHash().toHex(), Long.toString(node.amountMsat()));
-            });
-            updates.completed();
-        });
-        return () -> { };
-    }
-
-    private Payment pay(String... target) {
-        Bytes32 hash = Bytes32.fromHex(target[1]);
-        long amountMsat = Long.parseLong(target[2]);
-        Object result = network.pay(alias, target[0], hash, amountMsat);
-        boolean paid = result instanceof Long;
-        return new Payment(hash, paid ? Optional.of(Bytes32.ZEROES) : Optional.empty(), Optional.empty(), amountMsat,
-                paid ? (Long) result : 0, paid ? PaymentStatus.SUCCEEDED : PaymentStatus.FAILED,
-                paid ? PaymentFailure.NONE : (PaymentFailure) result, TIME, 1, List.of(), Optional.empty(), Map.of());
-    }
-
-    @Override
-    public Subscription trackPayment(Bytes32 paymentHash, Updates<Payment> updates) {
-        throw notTold();
+        String[] invoice = request.getPaymentRequest().split(" ");
+        return network.pay(alias, invoice[0], invoice[1], Long.parseLong(invoice[2]));
     }
 }
