@@ -32,12 +32,12 @@ import lnhub.ops.lnrpc.MacaroonPermission;
 import lnhub.ops.lnrpc.MacaroonPermissionList;
 
 /** Calls about macaroons. The node knows nothing of them. */
-final class MacaroonCalls {
+public final class MacaroonCalls {
     private final Bakery bakery;
     private final MacaroonFiles files;
     private final Upgrades upgrades;
 
-    MacaroonCalls(ServerAccess access, Upgrades upgrades) {
+    public MacaroonCalls(ServerAccess access, Upgrades upgrades) {
         this.bakery = access.bakery();
         this.files = access.macaroons();
         this.upgrades = upgrades;
@@ -56,7 +56,7 @@ final class MacaroonCalls {
         return result;
     }
 
-    CompletionStage<BakeMacaroonResponse> bake(BakeMacaroonRequest request) {
+    public CompletionStage<BakeMacaroonResponse> bake(BakeMacaroonRequest request) {
         if (request.getPermissionsCount() == 0) {
             throw Requests.invalid("permission list cannot be empty. specify at least one action/entity pair. "
                     + supported());
@@ -76,7 +76,7 @@ final class MacaroonCalls {
         });
     }
 
-    CompletionStage<RotateMacaroonsResponse> rotate() {
+    public CompletionStage<RotateMacaroonsResponse> rotate() {
         if (!upgrades.allowsMacaroonRotation()) {
             throw new Refused(Refused.Code.FAILED_PRECONDITION, "nothing was revoked, since a process of the previous"
                     + " release would still take the old macaroons: upgrade all, and run \"hub cluster"
@@ -113,11 +113,11 @@ final class MacaroonCalls {
         }
     }
 
-    CompletionStage<ListMacaroonIDsResponse> ids() {
+    public CompletionStage<ListMacaroonIDsResponse> ids() {
         return waiting(() -> ListMacaroonIDsResponse.newBuilder().addAllRootKeyIds(bakery.keys().list()).build());
     }
 
-    CompletionStage<DeleteMacaroonIDResponse> delete(long id) {
+    public CompletionStage<DeleteMacaroonIDResponse> delete(long id) {
         if (id == 0) {
             throw Requests.invalid("the specified ID cannot be deleted");
         }
@@ -125,7 +125,7 @@ final class MacaroonCalls {
     }
 
     /** Of all calls that there are here. */
-    static ListPermissionsResponse permissions() {
+    public static ListPermissionsResponse permissions() {
         var response = ListPermissionsResponse.newBuilder();
         for (ServiceDescriptor service : UnknownMethods.SERVICES) {
             service.getMethods().forEach(method -> CallPermissions.of(method.getFullMethodName())
@@ -146,7 +146,7 @@ final class MacaroonCalls {
     }
 
     /** As if the macaroon had come with a call of this client. */
-    CheckMacPermResponse check(CheckMacPermRequest request) {
+    public CheckMacPermResponse check(CheckMacPermRequest request) {
         Collection<Permission> needed = request.getPermissionsList().stream().map(MacaroonCalls::permission).toList();
         if (request.getCheckDefaultPermsFromFullMethod()) {
             if (!needed.isEmpty() || request.getFullMethod().isEmpty()) {

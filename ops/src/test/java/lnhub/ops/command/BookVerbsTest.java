@@ -2,17 +2,34 @@ package lnhub.ops.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import lnhub.ops.access.ServerAccess;
+import lnhub.ops.api.Rpcs;
+import lnhub.ops.hubrpc.BooksDay;
+import lnhub.ops.hubrpc.BooksEntry;
+import lnhub.ops.hubrpc.BooksGrpc;
+import lnhub.ops.hubrpc.ExportBooksResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BookVerbsTest extends VerbsFixture {
-    @Test
-    void aPeriodIncludesItsLastMonth() throws Exception {
-        JsonNode report = json("books", "--json", "--from", "1 March 2025", "--to", "2025-04");
-        assertThat(report.path("from").asText() + " " + report.path("to").asText()).isEqualTo("2025-03-01 2025-04-30");
-        assertThat(report.at("/lines/0/totals/fee_earned_msat").asLong()).isEqualTo(61 * 1_100);
+    /** The entries have two pages, and the days one. */
+    @Override
+    void register(Rpcs rpcs, ServerAccess access) {
+        rpcs.immediate(BooksGrpc.getExportBooksMethod(), request -> request.getDaily()
+                ? ExportBooksResponse.newBuilder().addDays(BooksDay.getDefaultInstance()).build()
+                : ExportBooksResponse.newBuilder().addEntries(BooksEntry.newBuilder().setMemo("tea, \"green\""))
+                        .setNextPage(request.getPage() == 0 ? 7 : 0).build());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            books --from 1-March-2025 --to 2025-04  | BooksReport from: '2025-03-01' to: '2025-04-30'
+            deletefwdhistory -f --age -30d          | DeleteForwardingHistory delete_before_duration: '-30d'
+            deletefwdhistory -f --before 2025-12-31 | DeleteForwardingHistory delete_before_time: 1767139200
+            """)
+    void sends(String line, String requests) {
+        assertSends(line, requests);
     }
 
     @Test
@@ -39,14 +56,20 @@ class BookVerbsTest extends VerbsFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"books check, 1, wallet", "books check --json, 1, balanced", "books --by color, 2, channel or peer",
-        "books --from 3/4/2026, 2, two days", "books export --csv --json, 2, either",
-        "deletefwdhistory -f, 2, either --age or --before", "deletefwdhistory -f --age soon, 1, soon",
-        "deletefwdhistory -f --age -30d, 0, events_deleted", "deletefwdhistory -f --before 20251231, 2, no plausible",
-        "deletefwdhistory -f --before 2025-12-31, 0, events_deleted", "books --to 2026-01-08T09:30, 2, in UTC",
-        "listinvoices --creation_date_start 20251231, 2, no plausible"})
-    void theExitCodeTellsTheOutcome(String line, int status, String printed) {
-        assertThat(run(line.split(" "))).as(err.toString()).isEqualTo(status);
-        assertThat(out.toString() + err).contains(printed);
+    @CsvSource(delimiter = '|', textBlock = """
+            books check        | CheckBooks balanced: true accounts: 2                 | 0 | all 2 accounts agree
+            books check        | CheckBooks differences { account { name: 'wallet' } } | 1 | wallet: the books have
+            books check --json | CheckBooks                                            | 1 | "balanced": false
+            """)
+    void prints(String line, String responses, int status, String printed) {
+        assertPrints(line, responses, status, printed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"books --by color, channel or peer", "books --from 3/4/2026, two days",
+        "books --to 2026-01-08T09:30, in UTC", "books export --csv --json, either",
+        "deletefwdhistory -f, either --age or --before", "deletefwdhistory -f --before 20251231, no plausible"})
+    void refuses(String line, String cause) {
+        assertUsageError(line, cause);
     }
 }

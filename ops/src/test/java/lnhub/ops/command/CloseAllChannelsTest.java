@@ -4,24 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import lnhub.actors.api.NodeApi;
-import lnhub.actors.api.NodeApi.Channel;
-import lnhub.actors.api.NodeApi.CloseChannel;
-import lnhub.actors.api.NodeApi.CloseUpdate;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
-import lnhub.ops.FakeNode;
-import lnhub.ops.TestAccess;
-import lnhub.protocol.transactions.OutPoint;
+import lnhub.ops.access.ServerAccess;
+import lnhub.ops.api.Rpcs;
+import lnhub.ops.lnrpc.CloseChannelRequest;
+import lnhub.ops.lnrpc.CloseStatusUpdate;
+import lnhub.ops.lnrpc.LightningGrpc;
+import lnhub.ops.lnrpc.PendingUpdate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,42 +29,36 @@ import picocli.CommandLine;
 @Tag("ci")
 @Timeout(60)
 class CloseAllChannelsTest extends VerbsFixture {
-    private final List<CloseChannel> asked = Collections.synchronizedList(new ArrayList<>());
-    private int refused = -1;
-    private int silent = -1;
+    private static final String CLOSING_TXID = "0201";
+
+    private final List<CloseChannelRequest> asked = Collections.synchronizedList(new ArrayList<>());
+    private volatile int refused;
+    private volatile int silent;
+
+    @Override
+    void register(Rpcs rpcs, ServerAccess access) {
+        rpcs.streaming(LightningGrpc.getCloseChannelMethod(), this::close);
+    }
 
     @BeforeEach
-    void haveThreeChannels() throws Exception {
-        server.close();
-        Channel one = node.channels().toCompletableFuture().join().getFirst();
-        List<Channel> open = List.of(channel(one, 0, true), channel(one, 1, true), channel(one, 2, false));
-        NodeApi three = (NodeApi) Proxy.newProxyInstance(NodeApi.class.getClassLoader(), new Class<?>[] {NodeApi.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "channels" -> CompletableFuture.completedFuture(open);
-                    case "closeChannel" -> close((CloseChannel) arguments[0], arguments[1]);
-                    default -> method.invoke(node, arguments);
-                });
-        server = TestAccess.serve(three, folder);
+    void haveThreeChannels() {
+        asked.clear();
+        refused = -1;
+        silent = -1;
+        respond("""
+                ListChannels channels { remote_pubkey: '02aa' channel_point: '$TXID:0' active: true }
+                             channels { remote_pubkey: '02aa' channel_point: '$TXID:1' active: true }
+                             channels { remote_pubkey: '02aa' channel_point: '$TXID:2' }""");
     }
 
-    private static Channel channel(Channel like, int index, boolean active) {
-        return new Channel(new OutPoint(FakeNode.FUNDING.txid(), index), like.shortChannelId(), like.remoteNodeId(),
-                active, like.announced(), like.initiator(), like.capacitySat(), like.localMsat(), like.remoteMsat(),
-                like.commitFeeSat(), like.format(), like.commitWeight(), like.feeratePerKw(), like.sentMsat(),
-                like.receivedMsat(), like.commitmentNumber(), like.htlcs(), like.local(), like.remote(),
-                like.pushedMsat(), like.lifetime(), like.uptime());
-    }
-
-    @SuppressWarnings("unchecked")
-    private Subscription close(CloseChannel request, Object listener) {
+    private void close(CloseChannelRequest request, StreamObserver<CloseStatusUpdate> caller) {
         asked.add(request);
-        var updates = (Updates<CloseUpdate>) listener;
-        if (request.channelPoint().index() == refused) {
-            updates.failed(new Refused(Refused.Code.FAILED_PRECONDITION, "the peer objects"));
-        } else if (request.channelPoint().index() != silent) {
-            updates.next(new CloseUpdate.Pending(FakeNode.FUNDING.txid()));
+        if (request.getChannelPoint().getOutputIndex() == refused) {
+            caller.onError(Status.FAILED_PRECONDITION.withDescription("the peer objects").asRuntimeException());
+        } else if (request.getChannelPoint().getOutputIndex() != silent) {
+            caller.onNext(CloseStatusUpdate.newBuilder()
+                    .setClosePending(PendingUpdate.newBuilder().setTxid(ByteString.fromHex("0102"))).build());
         }
-        return () -> { };
     }
 
     /** @param typed by whoever is asked */
@@ -87,8 +78,8 @@ class CloseAllChannelsTest extends VerbsFixture {
         List<String> lines = new ArrayList<>();
         for (String line : out.toString().lines().toList()) {
             JsonNode result = new ObjectMapper().readTree(line);
-            assertThat(result.path("remote_pub_key").asText()).isEqualTo(FakeNode.PEER.toHex());
-            lines.add(result.path("channel_point").asText().substring(FakeNode.FUNDING_TEXT.length() + 1) + " "
+            assertThat(result.path("remote_pub_key").asText()).isEqualTo("02aa");
+            lines.add(result.path("channel_point").asText().substring(TXID.length() + 1) + " "
                     + result.path("closing_txid").asText() + result.path("error").asText());
         }
         Collections.sort(lines);
@@ -99,11 +90,10 @@ class CloseAllChannelsTest extends VerbsFixture {
     void whoForcesItClosesAllOfThem() throws Exception {
         assertThat(closeAll("yes\n", "--force", "--sat_per_vbyte", "2")).as(err.toString()).isZero();
         assertThat(err.toString()).contains("3 channels, 1 of them by force");
-        assertThat(told()).containsExactly("0 " + FakeNode.FUNDING_TEXT, "1 " + FakeNode.FUNDING_TEXT,
-                "2 " + FakeNode.FUNDING_TEXT);
+        assertThat(told()).containsExactly("0 " + CLOSING_TXID, "1 " + CLOSING_TXID, "2 " + CLOSING_TXID);
         assertThat(asked).hasSize(3).allSatisfy(close -> {
-            assertThat(close.force()).isEqualTo(close.channelPoint().index() == 2);
-            assertThat(close.feeratePerKw().isPresent()).as("by force it cannot be chosen").isNotEqualTo(close.force());
+            assertThat(close.getForce()).isEqualTo(close.getChannelPoint().getOutputIndex() == 2);
+            assertThat(close.getSatPerVbyte()).as("by force it cannot be chosen").isEqualTo(close.getForce() ? 0 : 2);
         });
     }
 
@@ -122,7 +112,7 @@ class CloseAllChannelsTest extends VerbsFixture {
         assertThat(told()).hasSize(3).last().asString().startsWith("2 it stays open: its peer is not connected");
         assertThat(asked).hasSize(2);
         assertThat(closeAll("yes\nno\n")).isEqualTo(1);
-        assertThat(asked).hasSize(4).noneMatch(CloseChannel::force);
+        assertThat(asked).hasSize(4).noneMatch(CloseChannelRequest::getForce);
         assertThat(closeAll("yes\nyes\n")).isZero();
         assertThat(asked).hasSize(7);
     }
@@ -134,7 +124,7 @@ class CloseAllChannelsTest extends VerbsFixture {
         assertThat(closeAll("", "-s", "--force", "--timeout", "1")).isEqualTo(1);
         assertThat(told()).satisfiesExactly(line -> assertThat(line).isEqualTo("0 the peer objects"),
                 line -> assertThat(line).startsWith("1 no closing transaction within 1 s"),
-                line -> assertThat(line).isEqualTo("2 " + FakeNode.FUNDING_TEXT));
+                line -> assertThat(line).isEqualTo("2 " + CLOSING_TXID));
     }
 
     @Test

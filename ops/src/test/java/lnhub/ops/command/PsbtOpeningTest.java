@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,24 +15,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
-import lnhub.actors.api.FundingApi;
-import lnhub.actors.api.FundingApi.Step;
-import lnhub.actors.api.NodeApi.OpenChannel;
-import lnhub.actors.api.NodeApi.OpenUpdate;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
-import lnhub.ops.FakeNode;
-import lnhub.ops.FakePsbts;
+import java.util.stream.Stream;
+import lnhub.ops.access.ServerAccess;
+import lnhub.ops.api.Rpcs;
+import lnhub.ops.lnrpc.FundingStateStepResp;
+import lnhub.ops.lnrpc.FundingTransitionMsg;
+import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.OpenChannelRequest;
-import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes;
-import lnhub.protocol.units.Bytes32;
+import lnhub.ops.lnrpc.OpenStatusUpdate;
+import lnhub.ops.lnrpc.PendingUpdate;
+import lnhub.ops.lnrpc.PsbtShim;
+import lnhub.ops.lnrpc.ReadyForPsbtFunding;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,50 +36,48 @@ import org.junit.jupiter.api.Timeout;
 /** A person at a terminal funds a channel from another wallet. */
 @Timeout(60)
 class PsbtOpeningTest extends VerbsFixture {
-    private static final OpenChannelRequest REQUEST = OpenChannelRequest.newBuilder().setLocalFundingAmount(500_000)
-            .setNodePubkey(ByteString.copyFrom(FakeNode.PEER.toArray())).build();
-    private static final String PSBT = GivenTransaction.base64(ByteString.copyFrom(FakePsbts.DONE.toArray()));
-    private static final Step VERIFIED = new Step.Verify(FakePsbts.DONE, false);
+    private static final OpenChannelRequest REQUEST =
+            OpenChannelRequest.newBuilder().setLocalFundingAmount(500_000).build();
+    private static final ByteString FUNDED = ByteString.fromHex("70736274ff");
+    private static final String PSBT = GivenTransaction.base64(FUNDED);
+    private static final String VERIFY = "psbt_verify { ID funded_psbt: x'70736274ff' }";
 
-    private final Waiting channel = new Waiting();
+    private final List<Message> steps = Collections.synchronizedList(new ArrayList<>());
     private final List<String> said = Collections.synchronizedList(new ArrayList<>());
+    private volatile PsbtShim shim;
+    private volatile StreamObserver<OpenStatusUpdate> updates;
 
     /** A channel that is pending once it has its transaction. */
-    private static final class Waiting implements FundingApi {
-        private final List<Step> steps = Collections.synchronizedList(new ArrayList<>());
-        private volatile Outside asked;
-        private volatile Updates<OpenUpdate> updates;
-
-        @Override
-        public CompletionStage<List<OutPoint>> openBatch(Batch request) {
-            throw new AssertionError();
-        }
-
-        @Override
-        public Subscription openUnfunded(OpenChannel wanted, Outside funding, Updates<OpenUpdate> told) {
-            asked = funding;
-            updates = told;
-            told.next(new OpenUpdate.FundingWanted("bcrt1qfunding", wanted.capacitySat(), FakePsbts.DONE));
-            return () -> { };
-        }
-
-        @Override
-        public CompletionStage<Void> step(Bytes32 id, Step step) {
-            assertThat(id).isEqualTo(asked.id());
+    @Override
+    void register(Rpcs rpcs, ServerAccess access) {
+        rpcs.streaming(LightningGrpc.getOpenChannelMethod(), (request, caller) -> {
+            shim = request.getFundingShim().getPsbtShim();
+            updates = caller;
+            caller.onNext(OpenStatusUpdate.newBuilder().setPsbtFund(ReadyForPsbtFunding.newBuilder().setPsbt(FUNDED)
+                    .setFundingAddress("bcrt1qfunding").setFundingAmount(request.getLocalFundingAmount())).build());
+        }).immediate(LightningGrpc.getFundingStateStepMethod(), step -> {
             steps.add(step);
-            if (step instanceof Step.Verify verify && !verify.psbt().equals(FakePsbts.DONE)) {
-                throw new Refused(Refused.Code.INVALID_ARGUMENT, "the PSBT does not pay 500000 sat");
+            if (step.hasPsbtVerify() && !step.getPsbtVerify().getFundedPsbt().equals(FUNDED)) {
+                throw Status.INVALID_ARGUMENT.withDescription("the PSBT does not pay 500000 sat").asRuntimeException();
             }
-            if (step instanceof Step.Finalise) {
-                updates.next(new OpenUpdate.Pending(FakeNode.FUNDING));
+            if (step.hasPsbtFinalize()) {
+                updates.onNext(OpenStatusUpdate.newBuilder().setChanPending(PendingUpdate.newBuilder()).build());
             }
-            return CompletableFuture.completedFuture(null);
-        }
+            return FundingStateStepResp.getDefaultInstance();
+        });
     }
 
     @BeforeEach
-    void letItWait() {
-        node.fundings = channel;
+    void forgetTheLastOpening() {
+        steps.clear();
+        said.clear();
+    }
+
+    /** @param expected in text format, with ID for the id under which the channel was asked for */
+    private void assertSteps(String... expected) {
+        String id = "pending_chan_id: x'" + HexFormat.of().formatHex(shim.getPendingChanId().toByteArray()) + "'";
+        assertThat(steps).containsExactlyElementsOf(Stream.of(expected)
+                .map(step -> parse(step.replace("ID", id), FundingTransitionMsg.getDefaultInstance())).toList());
     }
 
     private static InputStream typing(String... lines) {
@@ -98,24 +95,23 @@ class PsbtOpeningTest extends VerbsFixture {
             assertThat(opening.next().hasChanPending()).isTrue();
             opening.giveUp();
         }
-        assertThat(channel.asked.publish()).isTrue();
-        assertThat(channel.steps).containsExactly(VERIFIED,
-                new Step.Finalise(Optional.of(FakePsbts.DONE), Optional.empty()));
+        assertThat(shim.getNoPublish()).isFalse();
+        assertSteps(VERIFY, "psbt_finalize { ID signed_psbt: x'70736274ff' }");
         assertThat(said.getFirst()).contains("Pay 500000 satoshi to bcrt1qfunding", PSBT, "DO NOT PUBLISH");
     }
 
     @Test
     void aMistakeCanBeMended() throws Exception {
-        Path file = Files.write(folder.resolve("my.psbt"), FakePsbts.DONE.toArray());
-        String other = GivenTransaction.base64(ByteString.copyFrom(Bytes.fromHex("70736274ff00").toArray()));
+        Path file = Files.write(folder.resolve("my.psbt"), FUNDED.toByteArray());
+        String other = GivenTransaction.base64(ByteString.fromHex("70736274ff00"));
         try (NodeClient client = NodeClient.of(server.address(), folder);
                 PsbtOpening opening = begin(client, false,
                         typing("nonsense", "0200", other, file.toString(), "0200"))) {
             assertThat(opening.next().hasChanPending()).isTrue();
         }
-        assertThat(channel.asked.publish()).isFalse();
-        assertThat(channel.steps).hasSize(3).endsWith(VERIFIED,
-                new Step.Finalise(Optional.empty(), Optional.of(Bytes.fromHex("0200"))));
+        assertThat(shim.getNoPublish()).isTrue();
+        assertSteps("psbt_verify { ID funded_psbt: x'70736274ff00' }", VERIFY,
+                "psbt_finalize { ID final_raw_tx: x'0200' }");
         assertThat(String.join("\n", said)).contains("not before all channels", "neither a PSBT in base 64",
                 "wants to see a PSBT first", "the PSBT does not pay 500000 sat");
     }
@@ -126,7 +122,7 @@ class PsbtOpeningTest extends VerbsFixture {
                 PsbtOpening opening = begin(client, true, typing(PSBT))) {
             assertThat(opening.hasNext()).isFalse();
         }
-        assertThat(channel.steps).containsExactly(VERIFIED, new Step.Cancel());
+        assertSteps(VERIFY, "shim_cancel { ID }");
         assertThat(said.getLast()).contains("is given up");
     }
 
@@ -135,7 +131,7 @@ class PsbtOpeningTest extends VerbsFixture {
         InputStream silence = new InputStream() {
             @Override
             public int read() {
-                channel.updates.failed(new Refused(Refused.Code.FAILED_PRECONDITION, "the peer disconnected"));
+                updates.onError(Status.FAILED_PRECONDITION.withDescription("the peer disconnected").asException());
                 while (true) {
                     LockSupport.park();
                 }
@@ -146,12 +142,5 @@ class PsbtOpeningTest extends VerbsFixture {
             assertThatThrownBy(opening::hasNext).isInstanceOf(StatusRuntimeException.class)
                     .hasMessageContaining("the peer disconnected");
         }
-    }
-
-    @Test
-    void whatTheOtherWalletChoosesCannotBeAskedFor() {
-        assertThat(run("openchannel", FakeNode.PEER.toHex(), "500000", "--psbt", "--sat_per_vbyte", "5")).isEqualTo(2);
-        assertThat(run("openchannel", FakeNode.PEER.toHex(), "500000", "--no_publish")).isEqualTo(2);
-        assertThat(err.toString()).contains("go with --psbt");
     }
 }

@@ -11,7 +11,10 @@ import java.util.Objects;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.api.ApiServer;
-import lnhub.ops.api.Services;
+import lnhub.ops.api.MacaroonCalls;
+import lnhub.ops.api.Rpcs;
+import lnhub.ops.hubrpc.HubGrpc;
+import lnhub.ops.lnrpc.LightningGrpc;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +23,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Which node the verbs speak to, and with which files it lets them in. */
 @Tag("proof")
 class VerbsAccessTest extends VerbsFixture {
+    @Override
+    void register(Rpcs rpcs, ServerAccess access) {
+        MacaroonCalls macaroons = new MacaroonCalls(access, TestAccess.PROCESS.upgrades());
+        rpcs.unary(LightningGrpc.getBakeMacaroonMethod(), macaroons::bake)
+                .unary(LightningGrpc.getListMacaroonIDsMethod(), request -> macaroons.ids())
+                .unary(LightningGrpc.getDeleteMacaroonIDMethod(), request -> macaroons.delete(request.getRootKeyId()))
+                .immediate(LightningGrpc.getListPermissionsMethod(), request -> MacaroonCalls.permissions())
+                .unary(HubGrpc.getRotateMacaroonsMethod(), request -> macaroons.rotate());
+    }
+
     @Test
     void aMacaroonThatWasBakedOpensWhatItIsFor() throws Exception {
         Path file = folder.resolve("little.macaroon");
@@ -132,17 +145,18 @@ class VerbsAccessTest extends VerbsFixture {
                 "127.0.0.1:" + server.address().getPort())).isEqualTo(1);
         assertThat(err.toString()).contains("there is no " + nowhere);
         try (ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids()).plaintextHere(true);
-                ApiServer open = ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT,
-                        new Services(node, access, TestAccess.PROCESS).all(), access)) {
+                ApiServer open = serve(access)) {
             assertThat(plain("getinfo", "--data-folder", nowhere, "--rpcserver",
                     "127.0.0.1:" + open.address().getPort())).as(err.toString()).isZero();
         }
     }
 
     @Test
-    void aNodeThatIsNotThereIsSaid() {
-        int port = server.address().getPort();
-        server.close();
+    void aNodeThatIsNotThereIsSaid() throws Exception {
+        int port;
+        try (ApiServer stopped = TestAccess.serve(new Rpcs(), folder)) {
+            port = stopped.address().getPort();
+        }
         assertThat(plain("getinfo", "--lnddir", folder.toString(), "--rpcserver", "127.0.0.1:" + port)).isEqualTo(1);
         assertThat(err.toString()).contains("no node answers at 127.0.0.1:" + port);
     }
