@@ -3,11 +3,12 @@ package lnhub.ops.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
-import java.util.Collections;
+import akka.actor.typed.javadsl.Behaviors;
 import java.util.List;
-import lnhub.ops.FakeBackups;
-import lnhub.ops.FakeNode;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.rpc.TestStates;
 import lnhub.ops.lnrpc.ChanBackupExportRequest;
 import lnhub.ops.lnrpc.ChanBackupSnapshot;
 import lnhub.ops.lnrpc.ChannelBackup;
@@ -17,67 +18,91 @@ import lnhub.ops.lnrpc.ChannelPoint;
 import lnhub.ops.lnrpc.ExportChannelBackupRequest;
 import lnhub.ops.lnrpc.MultiChanBackup;
 import lnhub.ops.lnrpc.RestoreChanBackupRequest;
+import lnhub.protocol.channel.ChannelState;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Backups of channels over real gRPC, as lnd's tools ask for them. */
-class ChannelBackupsTest extends ApiFixture {
-    private static final ByteString BACKUP = ByteString.copyFrom(FakeBackups.BACKUP.toArray());
-    private static final String CHANNEL = FakeNode.FUNDING_TEXT + ":1";
+class ChannelBackupsTest extends ChannelApiFixture {
+    private ChanBackupSnapshot all;
 
-    private static ChannelBackups single(int count) {
-        return ChannelBackups.newBuilder().addAllChanBackups(Collections.nCopies(count,
-                ChannelBackup.newBuilder().setChanBackup(BACKUP).build())).build();
+    @BeforeEach
+    void exportTwoChannels() {
+        hub.know(TestStates.PEER, Optional.empty());
+        hub.show(1, TestStates.normal(1));
+        hub.show(2, TestStates.normal(2));
+        all = lightning.exportAllChannelBackups(ChanBackupExportRequest.getDefaultInstance());
     }
 
-    private static MultiChanBackup multi(ByteString backup) {
-        return MultiChanBackup.newBuilder().setMultiChanBackup(backup).build();
+    private static ChannelPoint point(int channel) {
+        return Messages.channelPoint(TestStates.funding(channel));
+    }
+
+    private static String name(int channel) {
+        return TestStates.funding(channel).txid().reversed() + ":" + channel;
+    }
+
+    private ChannelBackup export(ChannelPoint point) {
+        return lightning.exportChannelBackup(ExportChannelBackupRequest.newBuilder().setChanPoint(point).build());
+    }
+
+    private List<String> verify(ChanBackupSnapshot.Builder request) {
+        return lightning.verifyChanBackup(request.build()).getChanPointsList();
     }
 
     @Test
     void oneChannelOrAllAreExported() {
-        ChannelPoint point = Messages.channelPoint(FakeNode.FUNDING);
-        ChannelBackup one = ChannelBackup.newBuilder().setChanPoint(point).setChanBackup(BACKUP).build();
-        assertThat(lightning.exportChannelBackup(ExportChannelBackupRequest.newBuilder().setChanPoint(
-                ChannelPoint.newBuilder().setFundingTxidStr(FakeNode.FUNDING_TEXT).setOutputIndex(1)).build()))
-                .isEqualTo(one);
-        ChanBackupSnapshot all = lightning.exportAllChannelBackups(ChanBackupExportRequest.getDefaultInstance());
-        assertThat(all.getSingleChanBackups().getChanBackupsList()).containsExactly(one);
-        assertThat(all.getMultiChanBackup().getChanPointsList()).containsExactly(point);
-        assertThat(all.getMultiChanBackup().getMultiChanBackup()).isEqualTo(BACKUP);
+        assertThat(all.getSingleChanBackups().getChanBackupsList()).containsExactly(export(point(1)), export(point(2)))
+                .map(ChannelBackup::getChanPoint).containsExactly(point(1), point(2));
+        assertThat(all.getMultiChanBackup().getChanPointsList()).containsExactly(point(1), point(2));
         assertThat(lightning.subscribeChannelBackups(ChannelBackupSubscription.getDefaultInstance()).next())
                 .isEqualTo(all);
-        assertThatThrownBy(() -> lightning.exportChannelBackup(ExportChannelBackupRequest.newBuilder().setChanPoint(
-                point.toBuilder().setOutputIndex(2)).build())).hasMessageStartingWith("NOT_FOUND");
-        assertThatThrownBy(() -> lightning.exportChannelBackup(ExportChannelBackupRequest.getDefaultInstance()))
+        assertThatThrownBy(() -> export(point(3))).hasMessageStartingWith("NOT_FOUND");
+        assertThatThrownBy(() -> export(ChannelPoint.getDefaultInstance()))
                 .hasMessageStartingWith("INVALID_ARGUMENT: channel_point must name");
     }
 
     @Test
     void eitherFormIsVerified() {
-        for (ChanBackupSnapshot request : List.of(
-                ChanBackupSnapshot.newBuilder().setSingleChanBackups(single(1)).build(),
-                ChanBackupSnapshot.newBuilder().setMultiChanBackup(multi(BACKUP)).build(),
-                ChanBackupSnapshot.newBuilder().setMultiChanBackup(multi(BACKUP)).setSingleChanBackups(single(0))
-                        .build())) {
-            assertThat(lightning.verifyChanBackup(request).getChanPointsList()).containsExactly(CHANNEL);
+        assertThat(verify(all.toBuilder().setSingleChanBackups(ChannelBackups.getDefaultInstance())))
+                .containsExactly(name(1), name(2));
+        assertThat(verify(ChanBackupSnapshot.newBuilder().setSingleChanBackups(
+                all.getSingleChanBackups().toBuilder().removeChanBackups(0)))).containsExactly(name(2));
+        for (ChanBackupSnapshot neitherOrBoth : List.of(ChanBackupSnapshot.getDefaultInstance(), all)) {
+            assertThatThrownBy(() -> verify(neitherOrBoth.toBuilder()))
+                    .hasMessageStartingWith("INVALID_ARGUMENT: either single_chan_backups or multi_chan_backup");
         }
-        assertThatThrownBy(() -> lightning.verifyChanBackup(ChanBackupSnapshot.getDefaultInstance()))
-                .hasMessageStartingWith("INVALID_ARGUMENT: either single_chan_backups or multi_chan_backup");
-        assertThatThrownBy(() -> lightning.verifyChanBackup(
-                ChanBackupSnapshot.newBuilder().setSingleChanBackups(single(2)).build()))
+        assertThatThrownBy(() -> verify(all.toBuilder().clearMultiChanBackup()))
                 .hasMessageContaining("one backup at a time, got 2");
-        assertThatThrownBy(() -> lightning.verifyChanBackup(ChanBackupSnapshot.newBuilder()
-                .setMultiChanBackup(multi(BACKUP.substring(1))).build())).hasMessageContaining("it is damaged");
+        assertThatThrownBy(() -> verify(ChanBackupSnapshot.newBuilder().setMultiChanBackup(MultiChanBackup.newBuilder()
+                .setMultiChanBackup(all.getMultiChanBackup().getMultiChanBackup().substring(1)))))
+                .hasMessageStartingWith("INVALID_ARGUMENT: the backup cannot be used");
     }
 
     @Test
     void eitherFormIsRestored() {
-        assertThat(lightning.restoreChannelBackups(RestoreChanBackupRequest.newBuilder().setChanBackups(single(3))
-                .build()).getNumRestored()).isEqualTo(3);
-        assertThat(lightning.restoreChannelBackups(RestoreChanBackupRequest.newBuilder().setMultiChanBackup(BACKUP)
-                .build()).getNumRestored()).isEqualTo(1);
-        assertThat(node.last(List.class)).isEqualTo(List.of(FakeBackups.BACKUP));
+        for (RestoreChanBackupRequest.Builder request : List.of(
+                RestoreChanBackupRequest.newBuilder().setChanBackups(all.getSingleChanBackups()),
+                RestoreChanBackupRequest.newBuilder()
+                        .setMultiChanBackup(all.getMultiChanBackup().getMultiChanBackup()))) {
+            forget(1);
+            forget(2);
+            assertThat(lightning.restoreChannelBackups(request.build()).getNumRestored()).isEqualTo(2);
+        }
         assertThatThrownBy(() -> lightning.restoreChannelBackups(RestoreChanBackupRequest.getDefaultInstance()))
                 .hasMessage("INVALID_ARGUMENT: chan_backups or multi_chan_backup must be set");
+    }
+
+    /** Its entity has no state until it is given the backup. */
+    private void forget(int channel) {
+        AtomicReference<ChannelState> state = new AtomicReference<>(ChannelState.NEW);
+        hub.others.put(TestStates.ref(channel), hub.kit.spawn(Behaviors.receiveMessage(message -> {
+            if (message instanceof ChannelCommand.Query query) {
+                query.replyTo().tell(new ChannelCommand.Snapshot(state.get(), false));
+            } else {
+                state.set(TestStates.normal(channel));
+            }
+            return Behaviors.same();
+        })));
     }
 }
