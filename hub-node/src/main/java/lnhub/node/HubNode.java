@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.TowerApi;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
@@ -39,6 +39,8 @@ import lnhub.actors.node.NodeRegistry;
 import lnhub.actors.node.NodeSettings;
 import lnhub.actors.node.Rehearsal;
 import lnhub.actors.peer.Transport;
+import lnhub.actors.rpc.BackupCalls;
+import lnhub.actors.services.ApiServices;
 import lnhub.actors.wallet.SharedWallet;
 import lnhub.node.bitcoind.BitcoindChain;
 import lnhub.node.bitcoind.BitcoindStartup;
@@ -62,7 +64,6 @@ import lnhub.ops.access.ServerAccess;
 import lnhub.ops.access.ServerNames;
 import lnhub.ops.api.ApiServer;
 import lnhub.ops.api.ProcessControl;
-import lnhub.ops.api.Services;
 import lnhub.ops.page.DatabaseCheck;
 import lnhub.ops.rest.HealthServer;
 import lnhub.persistence.journal.JournalTrial;
@@ -314,12 +315,13 @@ public final class HubNode implements RunningNode {
         }
         ServerAccess access = access(config, seed, tables);
         Path backups = DataFiles.networks(dataFolder).resolve(config.network());
-        NodeApi node = assembly.api(config.network(), lightning, new KeptBackup(backups), this::stopAsTold, towers);
-        own(BackupFile.keep(backups, node.channelBackups()));
-        assembly.actors().exchangeBackups(node, older == NodeConfig.OlderDatabase.RECOVER);
-        Services services = own(new Services(node, access,
+        ApiServices node = assembly.apiServices(config.network(), lightning, new KeptBackup(backups), this::stopAsTold);
+        ChannelBackupApi channelBackups = new BackupCalls(node);
+        ApiAssembly services = own(new ApiAssembly(assembly.actors(), node, channelBackups, towers, access,
                 new ProcessControl(config.warnings(), databaseChecks, new LogLevels(), versions)));
-        api = own(ApiServer.start(config.api().rpc(), config.api().rest(), services.all(), access));
+        own(BackupFile.keep(backups, channelBackups));
+        assembly.actors().exchangeBackups(channelBackups, older == NodeConfig.OlderDatabase.RECOVER);
+        api = own(ApiServer.start(config.api().rpc(), config.api().rest(), services.services(), access));
     }
 
     private ServerAccess access(NodeConfig config, NodeSeed seed, HikariDataSource tables) throws IOException {

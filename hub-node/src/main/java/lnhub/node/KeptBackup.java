@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import lnhub.ops.access.ImpatientDisk;
 import lnhub.protocol.units.Bytes;
 

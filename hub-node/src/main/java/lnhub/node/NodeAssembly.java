@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.TowerApi;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
@@ -21,6 +20,7 @@ import lnhub.actors.node.NodeActors;
 import lnhub.actors.node.NodeSettings;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
+import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
 import lnhub.actors.tower.TowerSettings;
 import lnhub.actors.wallet.FeeReserveRule;
@@ -85,14 +85,12 @@ final class NodeAssembly {
         return actors.startWatchtowers(towers, transport::dialAs, process);
     }
 
-    NodeApi api(String network, InetSocketAddress lightning, Supplier<Bytes> keptBackup,
-            Supplier<CompletionStage<Void>> stop, TowerApi towers) {
+    ApiServices apiServices(String network, InetSocketAddress lightning, Supplier<Bytes> keptBackup,
+            Supplier<CompletionStage<Void>> stop) {
         PublicKey nodeId = actors.nodeId();
         List<String> hosts = settings.addresses().isEmpty() ? List.of(NodeFile.text(lightning)) : settings.addresses();
-        NodeApi api = actors.api(new NodeFacts(nodeId, VERSION, settings.network(), network, settings.chainHash(),
+        return actors.apiServices(new NodeFacts(nodeId, VERSION, settings.network(), network, settings.chainHash(),
                 hosts.stream().map(host -> nodeId + "@" + host).toList(), actors.features(), settings.channels(),
-                settings.clock()), keptBackup, stop, towers);
-        actors.startFeeEngine(api);
-        return api;
+                settings.clock()), keptBackup, stop);
     }
 }

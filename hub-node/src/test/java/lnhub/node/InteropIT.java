@@ -1,6 +1,5 @@
 package lnhub.node;
 
-import static lnhub.node.InteropNetwork.CAPACITY_SAT;
 import static lnhub.node.InteropNetwork.DEPTH;
 import static lnhub.node.InteropNetwork.await;
 import static org.assertj.core.api.Assertions.assertThat;

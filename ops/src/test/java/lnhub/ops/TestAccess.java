@@ -22,7 +22,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import lnhub.actors.api.NodeApi;
 import lnhub.ops.access.AccessCheck;
 import lnhub.ops.access.ClientAccess;
 import lnhub.ops.access.KeyIds;
@@ -31,7 +30,6 @@ import lnhub.ops.access.ServerNames;
 import lnhub.ops.api.ApiServer;
 import lnhub.ops.api.ProcessControl;
 import lnhub.ops.api.Rpcs;
-import lnhub.ops.api.Services;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes32;
 
@@ -68,12 +66,6 @@ public final class TestAccess {
 
     public static ServerAccess open(Path folder, String seed, KeyIds ids) throws IOException {
         return ServerAccess.open(folder, "regtest", ServerNames.of(List.of(), false), secrets(seed), ids);
-    }
-
-    /** @param folder a data folder, whose files let clients in */
-    public static ApiServer serve(NodeApi node, Path folder) throws IOException {
-        ServerAccess access = open(folder, "seed", new Ids());
-        return ApiServer.start(ANY_PORT, ANY_PORT, new Services(node, access, PROCESS).all(), access);
     }
 
     /** A server that has only these RPCs. */

@@ -1,8 +1,6 @@
 package lnhub.actors.api;
 
 import java.util.Optional;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
 import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;

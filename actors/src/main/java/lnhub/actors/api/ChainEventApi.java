@@ -1,8 +1,6 @@
 package lnhub.actors.api;
 
 import java.util.Optional;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -10,8 +8,7 @@ import lnhub.protocol.units.Bytes32;
 
 /**
  * For programs that wait for transactions. Each stream tells where the transaction is, nothing when its block is not in
- * the chain any more, and then its next place. It ends {@link #FINAL_DEPTH} blocks deep. Refusals are as
- * {@link NodeApi} has them.
+ * the chain any more, and then its next place. It ends {@link #FINAL_DEPTH} blocks deep.
  */
 public interface ChainEventApi {
     /** No reorganisation has ever gone so deep. */

@@ -2,8 +2,6 @@ package lnhub.actors.api;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 

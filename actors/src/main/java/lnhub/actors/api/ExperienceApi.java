@@ -9,7 +9,7 @@ import lnhub.protocol.crypto.PublicKey;
 
 /**
  * What the node's payments have taught it of the ways between others, which lnd calls mission control: routes that are
- * looked for later avoid where something has failed lately. Refusals are as {@link NodeApi} has them.
+ * looked for later avoid where something has failed lately.
  */
 public interface ExperienceApi {
 

@@ -4,15 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.NodeApi.OpenChannel;
-import lnhub.actors.api.NodeApi.OpenUpdate;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
-/** Channels that do not have a funding transaction of their own. Refusals are as {@link NodeApi} has them. */
+/** Channels that do not have a funding transaction of their own. */
 public interface FundingApi {
     int MOST_IN_BATCH = 50;
 
@@ -27,7 +23,7 @@ public interface FundingApi {
 
     /**
      * Opens a channel whose funding transaction a program makes. Updates: {@link OpenUpdate.FundingWanted} when the
-     * peer has accepted, then as {@link NodeApi#openChannel}. What the program does is told with {@link #step}, within
+     * peer has accepted, then as {@code openChannel}. What the program does is told with {@link #step}, within
      * ten minutes.
      */
     Subscription openUnfunded(OpenChannel channel, Outside funding, Updates<OpenUpdate> updates);

@@ -1,8 +1,6 @@
 package lnhub.actors.api;
 
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.NodeApi.AddInvoice;
-import lnhub.actors.api.NodeApi.Invoice;
 import lnhub.protocol.units.Bytes32;
 
 /**

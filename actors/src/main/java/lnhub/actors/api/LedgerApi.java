@@ -6,16 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.NodeApi.Invoice;
-import lnhub.actors.api.NodeApi.InvoiceState;
-import lnhub.actors.api.NodeApi.Payment;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 
 /**
  * The node's own payments and invoices, by pages. Both are numbered in the order in which they began, and a page is in
- * that order whichever way one goes through them. Refusals are as {@link NodeApi} has them.
+ * that order whichever way one goes through them.
  */
 public interface LedgerApi {
     /** A page of payments with many attempts may have less: whoever goes on from its last number misses nothing. */

@@ -9,7 +9,7 @@ import lnhub.protocol.units.Bytes32;
 
 /**
  * Transactions that the wallet pays for and that a program finishes (BIP 174). Nothing here publishes anything.
- * Refusals are as {@link NodeApi} has them.
+ *
  */
 public interface PsbtApi {
     /** Under which lnd, and its command line, lease coins when nobody gives a name. */

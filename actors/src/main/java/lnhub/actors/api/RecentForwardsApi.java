@@ -7,7 +7,7 @@ import lnhub.protocol.units.ShortChannelId;
 /** What has lately become of the HTLCs that peers have brought, in all processes. */
 public interface RecentForwardsApi {
     /** The newest first. */
-    CompletionStage<List<NodeApi.Forward>> latest(int forwards);
+    CompletionStage<List<Forward>> latest(int forwards);
 
     /** Of the last 24 hours; a few seconds late. */
     CompletionStage<List<Failures>> failures();

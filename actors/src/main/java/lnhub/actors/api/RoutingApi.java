@@ -6,10 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.NodeApi.Payment;
-import lnhub.actors.api.NodeApi.Route;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
@@ -22,17 +19,9 @@ public interface RoutingApi {
 
     /**
      * Pays over this route and no other, once; completes when that has succeeded or failed. Refuses with ALREADY_EXISTS
-     * as {@link NodeApi#sendPayment} does, and with FAILED_PRECONDITION when the first channel cannot be used.
+     * as {@code sendPayment} does, and with FAILED_PRECONDITION when the first channel cannot be used.
      */
     CompletionStage<Payment> sendOver(GivenRoute route);
-
-    /**
-     * Asks the network to leave a channel out of its routes, or to use it again. This is stored, and holds in all
-     * processes.
-     *
-     * @param mustBeActive whether to refuse with FAILED_PRECONDITION while the peer is away
-     */
-    CompletionStage<Void> announce(OutPoint channel, boolean disabled, boolean mustBeActive);
 
     /**
      * What a route should be like.

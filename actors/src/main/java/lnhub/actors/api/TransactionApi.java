@@ -10,7 +10,7 @@ import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
-/** What an operator can do about single transactions on chain. Refusals are as {@link NodeApi} has them. */
+/** What an operator can do about single transactions on chain. */
 public interface TransactionApi {
     /** In characters. */
     int MAX_LABEL = 500;
@@ -29,7 +29,7 @@ public interface TransactionApi {
      */
     CompletionStage<Void> label(Bytes32 txid, String label, boolean overwrite);
 
-    /** Pays several with one transaction, as {@link NodeApi#sendCoins} pays one. @return its id */
+    /** Pays several with one transaction, as {@code sendCoins} pays one. @return its id */
     CompletionStage<Bytes32> sendMany(SendMany request);
 
     /** The same for outputs whose scripts may have no address. @return the transaction, signed */

@@ -9,7 +9,7 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
-/** What an operator can see of the node's money on chain. Refusals are as {@link NodeApi} has them. */
+/** What an operator can see of the node's money on chain. */
 public interface WalletApi {
     int MAX_TRANSACTIONS = 10_000;
 

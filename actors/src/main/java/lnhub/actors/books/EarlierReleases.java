@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.CloseKind;
 import lnhub.actors.directory.DirectoryLog;
 import lnhub.actors.directory.Tables;
 import lnhub.persistence.tables.BookChannels;
@@ -23,7 +23,7 @@ import lnhub.protocol.units.ShortChannelId;
 /** Begins the books, with what earlier releases have recorded of the channels that they closed. Blocks. */
 record EarlierReleases(Tables tables) {
     private static final int MAX_CLOSED = 1_000_000;
-    private static final String UNFUNDED = NodeApi.CloseKind.FUNDING_CANCELED.name();
+    private static final String UNFUNDED = CloseKind.FUNDING_CANCELED.name();
 
     void begin(boolean upgraded, BookChannels.Now now) throws SQLException {
         List<Account> unopened = new ArrayList<>();
@@ -59,7 +59,7 @@ record EarlierReleases(Tables tables) {
                     closed.shortChannelId().map(ShortChannelId::blockHeight).orElse(closed.height()),
                     1000 * closed.capacitySat(), 0));
         }
-        if (closed.kind().equals(NodeApi.CloseKind.COOPERATIVE.name()) && closed.height() > 0) {
+        if (closed.kind().equals(CloseKind.COOPERATIVE.name()) && closed.height() > 0) {
             movements.add(new Movement(Movement.Kind.CLOSING, ref, funding, closed.txid(), closed.height(),
                     -1000 * closed.settledSat(), 0));
         }

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.peer.Connections;
 import lnhub.persistence.kryo.KryoCodec;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import lnhub.actors.Questions;
 import lnhub.actors.Questions.Question;
-import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.Refused;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.forward.StoredPolicy;
@@ -136,13 +136,13 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
      * Before the policies of all channels are changed: one that still woke up, here or in another process, would keep
      * what it had, and nobody would hear of it. Blocks.
      *
-     * @throws NodeApi.Refused if an open channel is not among these
+     * @throws Refused if an open channel is not among these
      */
     public void requireAll(List<NodeChannel> channels) throws SQLException {
         Set<ChannelRef> known = channels.stream().map(NodeChannel::ref).collect(Collectors.toSet());
         long asleep = open().stream().filter(ref -> !known.contains(ref)).count();
         if (asleep > 0) {
-            throw new NodeApi.Refused(NodeApi.Refused.Code.UNAVAILABLE, asleep + " channels still wake up, and nothing"
+            throw new Refused(Refused.Code.UNAVAILABLE, asleep + " channels still wake up, and nothing"
                     + " was changed: try again in a moment, or change single channels");
         }
     }

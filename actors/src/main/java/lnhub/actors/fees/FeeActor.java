@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import lnhub.actors.BriefFailure;
-import lnhub.actors.api.NodeApi;
 import lnhub.actors.cluster.OldestMember;
 import lnhub.actors.entity.SecretSource;
 
@@ -46,9 +45,9 @@ public final class FeeActor {
     }
 
     /** @param awake whether all channels of the node are known: a round would miss the traffic of the others */
-    public static Behavior<Message> create(FeeServices services, NodeApi node, SecretSource secrets,
+    public static Behavior<Message> create(FeeServices services, Payer payer, SecretSource secrets,
             BooleanSupplier awake, Duration tick) {
-        Rounds rounds = new Rounds(services, new Rebalancer(services, node, secrets));
+        Rounds rounds = new Rounds(services, new Rebalancer(services, payer, secrets));
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startSingleTimer(new Tick(), tick);
             return Behaviors.receiveMessage(new FeeActor(context, timers, rounds, awake, tick)::onMessage);

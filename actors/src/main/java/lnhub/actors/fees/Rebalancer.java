@@ -12,9 +12,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import lnhub.actors.BriefFailure;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.NodeApi;
-import lnhub.actors.api.NodeApi.Payment;
-import lnhub.actors.api.NodeApi.Subscription;
+import lnhub.actors.api.AddInvoice;
+import lnhub.actors.api.Payment;
+import lnhub.actors.api.PaymentTarget;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.SendPayment;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.actors.entity.SecretSource;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.persistence.kryo.KryoCodec;
@@ -39,7 +43,7 @@ final class Rebalancer {
     private static final int MAX_OUTGOING = 100;
 
     private final FeeServices services;
-    private final NodeApi node;
+    private final Payer payer;
     private final SecretSource secrets;
 
     /** The hash is known before the invoice exists, so that the round can store it. */
@@ -54,9 +58,9 @@ final class Rebalancer {
         }
     }
 
-    Rebalancer(FeeServices services, NodeApi node, SecretSource secrets) {
+    Rebalancer(FeeServices services, Payer payer, SecretSource secrets) {
         this.services = services;
-        this.node = node;
+        this.payer = payer;
         this.secrets = secrets;
     }
 
@@ -85,11 +89,11 @@ final class Rebalancer {
         if (outgoing.isEmpty()) {
             return;
         }
-        node.addInvoice(new NodeApi.AddInvoice(wanted.amountMsat(), "rebalancing by the fee engine", Optional.empty(),
+        payer.addInvoice().apply(new AddInvoice(wanted.amountMsat(), "rebalancing by the fee engine", Optional.empty(),
                         Optional.of(order.preimage), INVOICE_EXPIRY, OptionalInt.empty(), false, List.of(),
                         Optional.empty()))
-                .thenCompose(invoice -> first(updates -> node.sendPayment(new NodeApi.SendPayment(
-                        new NodeApi.PaymentTarget.ToInvoice(invoice.paymentRequest(), 0), wanted.maxFeeMsat(),
+                .thenCompose(invoice -> first(updates -> payer.send().apply(new SendPayment(
+                        new PaymentTarget.ToInvoice(invoice.paymentRequest(), 0), wanted.maxFeeMsat(),
                         TRIED_FOR, MAX_PARTS, OptionalInt.of(CLTV_LIMIT), outgoing, false, true,
                         Optional.of(wanted.target()), Map.of(), Long.MAX_VALUE), updates)))
                 .thenCompose(this::record).exceptionally(failure -> {
@@ -102,7 +106,7 @@ final class Rebalancer {
     CompletionStage<Void> recordOutcomes() {
         return services.tables().ask(services.tables().feeHistory()::rebalances).thenCompose(rows ->
                 CompletableFuture.allOf(rows.stream().filter(row -> row.status() == FeeHistory.Status.OPEN)
-                        .map(row -> first(updates -> node.trackPayment(row.paymentHash(), updates))
+                        .map(row -> first(updates -> payer.track().apply(row.paymentHash(), updates))
                                 .orTimeout(ANSWER_WITHIN.toMillis(), TimeUnit.MILLISECONDS).thenCompose(this::record)
                                 .exceptionallyCompose(failure -> unanswered(row.paymentHash(), failure)))
                         .toArray(CompletableFuture<?>[]::new)));
@@ -110,8 +114,8 @@ final class Rebalancer {
 
     /** A payment that has not begun a round later never will: its process has died in between. */
     private CompletionStage<Void> unanswered(Bytes32 paymentHash, Throwable failure) {
-        return StageFailure.cause(failure) instanceof NodeApi.Refused refused
-                && refused.code() == NodeApi.Refused.Code.NOT_FOUND
+        return StageFailure.cause(failure) instanceof Refused refused
+                && refused.code() == Refused.Code.NOT_FOUND
                 ? ended(paymentHash, FeeHistory.Status.FAILED, 0) : CompletableFuture.completedFuture(null);
     }
 
@@ -130,9 +134,9 @@ final class Rebalancer {
         });
     }
 
-    private static CompletableFuture<Payment> first(Function<NodeApi.Updates<Payment>, Subscription> subscribe) {
+    private static CompletableFuture<Payment> first(Function<Updates<Payment>, Subscription> subscribe) {
         CompletableFuture<Payment> first = new CompletableFuture<>();
-        Subscription subscription = subscribe.apply(new NodeApi.Updates<>() {
+        Subscription subscription = subscribe.apply(new Updates<>() {
             @Override
             public void next(Payment payment) {
                 first.complete(payment);

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import lnhub.actors.Reconciler;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.forward.ChannelStateChanges;
 import lnhub.actors.services.ApiServices;

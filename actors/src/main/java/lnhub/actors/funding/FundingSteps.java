@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import lnhub.actors.api.FundingApi.Step;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import lnhub.actors.cluster.ServiceKeys;
 import lnhub.actors.funding.StepMessage.Answer;
 import lnhub.protocol.units.Bytes32;

@@ -2,17 +2,13 @@ package lnhub.actors.funding;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Props;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
-import lnhub.actors.api.NodeApi.OpenChannel;
-import lnhub.actors.api.NodeApi.OpenUpdate;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.OpenChannel;
+import lnhub.actors.api.OpenUpdate;
 import lnhub.actors.api.OpeningApi;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.actors.services.ApiServices;
-import lnhub.protocol.units.Bytes32;
 
 /** Each channel that is opened has an actor that tells how it goes on. */
 public final class OpeningCalls implements OpeningApi {
@@ -31,8 +27,7 @@ public final class OpeningCalls implements OpeningApi {
         return () -> stream.tell(new OpenStream.Cancel());
     }
 
-    @Override
-    public CompletionStage<Map<Bytes32, String>> memos(List<Bytes32> fundingTxids) {
-        return services.tables().ask(() -> services.tables().labels().of(fundingTxids));
+    public Subscription open(OpenChannel request, Updates<OpenUpdate> updates) {
+        return open(request, Wishes.NONE, updates);
     }
 }

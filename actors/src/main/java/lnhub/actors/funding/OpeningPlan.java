@@ -8,7 +8,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
-import lnhub.actors.api.NodeApi.OpenChannel;
+import lnhub.actors.api.OpenChannel;
 import lnhub.actors.api.OpeningApi.Wishes;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.ChosenCoins;

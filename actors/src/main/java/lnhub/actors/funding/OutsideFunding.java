@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.api.FundingApi.Outside;
 import lnhub.actors.api.FundingApi.Step;
-import lnhub.actors.api.NodeApi.OpenUpdate;
+import lnhub.actors.api.OpenUpdate;
 import lnhub.actors.chain.UnacceptableTransaction;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
@@ -73,7 +73,7 @@ final class OutsideFunding {
 
     /**
      * @return what the channel is told now, if anything
-     * @throws lnhub.actors.api.NodeApi.Refused when it cannot be done, or not yet
+     * @throws lnhub.actors.api.Refused when it cannot be done, or not yet
      */
     Optional<Command> step(Step step) {
         if (step instanceof Step.Cancel && !over) {

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.PsbtApi.Fund;
 import lnhub.actors.api.PsbtApi.Template;
+import lnhub.actors.api.Refused;
 import lnhub.actors.api.WalletApi.Coin;
 import lnhub.actors.api.WalletApi.Cost;
 import lnhub.actors.chain.FeeRates;
@@ -48,7 +48,7 @@ public final class PsbtTemplate {
         this.change = change;
     }
 
-    /** @throws lnhub.actors.api.NodeApi.Refused saying what is wrong with it */
+    /** @throws lnhub.actors.api.Refused saying what is wrong with it */
     static PsbtTemplate read(Fund request, Function<String, Bytes> scriptOf) {
         PsbtTemplate template = switch (request.template()) {
             case Template.Whole whole -> new PsbtTemplate(request, parse(whole.psbt()), false, NO_CHANGE);
@@ -86,7 +86,7 @@ public final class PsbtTemplate {
     /**
      * @param all  coins of the wallet
      * @param free those of them that may be taken
-     * @throws lnhub.actors.api.NodeApi.Refused when they do not suffice, or the fee would take all that is moved
+     * @throws lnhub.actors.api.Refused when they do not suffice, or the fee would take all that is moved
      */
     Plan plan(List<Wallet.Coin> all, List<Coin> free) {
         IntPredicate wouldDo = perKw -> {

@@ -3,7 +3,7 @@ package lnhub.actors.funding;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.receptionist.Receptionist;
 import lnhub.actors.api.FundingApi.Step;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import lnhub.protocol.units.Bytes32;
 
 /** What {@link FundingSteps} of one process is told. */

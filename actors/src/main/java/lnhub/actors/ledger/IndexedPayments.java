@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import lnhub.actors.BriefFailure;
-import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.Payment;
 import lnhub.actors.payment.PaymentView;
 import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
@@ -20,7 +20,7 @@ public final class IndexedPayments implements Consumer<PaymentView> {
     private static final long WITHIN_SECONDS = 2;
 
     private final Function<PaymentView, CompletionStage<Long>> indexes;
-    private final Consumer<NodeApi.Payment> updates;
+    private final Consumer<Payment> updates;
     private CompletionStage<Void> passedOn = CompletableFuture.completedFuture(null);
     private Optional<Run> last = Optional.empty();
 
@@ -28,7 +28,7 @@ public final class IndexedPayments implements Consumer<PaymentView> {
     private record Run(Bytes32 requestId, CompletableFuture<Long> index) {
     }
 
-    public IndexedPayments(Function<PaymentView, CompletionStage<Long>> indexes, Consumer<NodeApi.Payment> updates) {
+    public IndexedPayments(Function<PaymentView, CompletionStage<Long>> indexes, Consumer<Payment> updates) {
         this.indexes = indexes;
         this.updates = updates;
     }

@@ -11,8 +11,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import lnhub.actors.api.AddInvoice;
+import lnhub.actors.api.InvoiceState;
 import lnhub.actors.api.LedgerApi;
-import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.Refused;
 import lnhub.actors.invoice.Arrival;
 import lnhub.actors.invoice.InvoiceAnswer;
 import lnhub.actors.invoice.InvoiceStatus;
@@ -40,7 +42,7 @@ public record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Cloc
     private static final Arrival UNKNOWN = new Arrival(new ShortChannelId(0), 0, 0, 0, 0);
 
     @Override
-    public CompletionStage<NodeApi.Invoice> add(NodeApi.AddInvoice request, Optional<Bytes32> held,
+    public CompletionStage<lnhub.actors.api.Invoice> add(AddInvoice request, Optional<Bytes32> held,
             int finalCltvExpiryDelta, List<RoutingHint> hints, List<FallbackAddress> fallbacks) {
         OptionalLong amount = request.amountMsat() == 0 ? OptionalLong.empty() : OptionalLong.of(request.amountMsat());
         NewInvoice wanted = new NewInvoice(amount, request.description(), request.descriptionHash(),
@@ -49,37 +51,37 @@ public record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Cloc
     }
 
     @Override
-    public CompletionStage<NodeApi.Invoice> lookup(Bytes32 paymentHash) {
+    public CompletionStage<lnhub.actors.api.Invoice> lookup(Bytes32 paymentHash) {
         return ask(() -> invoices.lookup(paymentHash));
     }
 
     @Override
-    public CompletionStage<NodeApi.Invoice> settle(Bytes32 preimage) {
+    public CompletionStage<lnhub.actors.api.Invoice> settle(Bytes32 preimage) {
         return ask(() -> invoices.settle(preimage, blockHeight.getAsInt()));
     }
 
     @Override
-    public CompletionStage<NodeApi.Invoice> cancel(Bytes32 paymentHash) {
+    public CompletionStage<lnhub.actors.api.Invoice> cancel(Bytes32 paymentHash) {
         return ask(() -> invoices.cancel(paymentHash));
     }
 
     /** Its age counts as it was before the question: what was open at the answer may have been paid since. */
-    private CompletionStage<NodeApi.Invoice> ask(Supplier<CompletionStage<InvoiceAnswer>> question) {
+    private CompletionStage<lnhub.actors.api.Invoice> ask(Supplier<CompletionStage<InvoiceAnswer>> question) {
         Clock asked = Clock.fixed(clock.instant(), clock.getZone());
         return question.get().thenCompose(answer -> found(answer, asked));
     }
 
     /** Listed before anybody is told of it. */
-    private CompletionStage<NodeApi.Invoice> found(InvoiceAnswer answer, Clock asked) {
+    private CompletionStage<lnhub.actors.api.Invoice> found(InvoiceAnswer answer, Clock asked) {
         return switch (answer) {
             case InvoiceAnswer.Found found -> certain(found.view(), asked, invoices::expire).thenCompose(list::find)
                     .thenApply(listed -> invoice(listed, asked));
-            case InvoiceAnswer.AlreadyExists exists -> throw new NodeApi.Refused(
-                    NodeApi.Refused.Code.ALREADY_EXISTS, "invoice with payment hash already exists");
+            case InvoiceAnswer.AlreadyExists exists -> throw new Refused(
+                    Refused.Code.ALREADY_EXISTS, "invoice with payment hash already exists");
             case InvoiceAnswer.Refused refused -> certain(refused.view(), asked, invoices::expire).thenApply(view -> {
-                throw refusal(view.isPendingSettle() ? NodeApi.InvoiceState.SETTLED : state(view, asked));
+                throw refusal(view.isPendingSettle() ? InvoiceState.SETTLED : state(view, asked));
             });
-            case InvoiceAnswer.Unknown unknown -> throw new NodeApi.Refused(NodeApi.Refused.Code.NOT_FOUND, NONE);
+            case InvoiceAnswer.Unknown unknown -> throw new Refused(Refused.Code.NOT_FOUND, NONE);
         };
     }
 
@@ -99,42 +101,42 @@ public record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Cloc
      * In lnd's words what is final. A payment that still waits is refused only while the chain is not heard of, as
      * after every start, or until the next look cancels it: whoever took that for final would lose it.
      */
-    static NodeApi.Refused refusal(NodeApi.InvoiceState state) {
+    static Refused refusal(InvoiceState state) {
         return switch (state) {
             case OPEN -> precondition("invoice still open");
             case SETTLED -> precondition("invoice already settled");
             case CANCELED -> precondition("invoice already canceled");
-            case ACCEPTED -> new NodeApi.Refused(NodeApi.Refused.Code.UNAVAILABLE, "too few blocks may be left to claim"
+            case ACCEPTED -> new Refused(Refused.Code.UNAVAILABLE, "too few blocks may be left to claim"
                     + " the payment, or the chain was not heard of for a while: try again in some seconds");
         };
     }
 
-    private static NodeApi.Refused precondition(String why) {
-        return new NodeApi.Refused(NodeApi.Refused.Code.FAILED_PRECONDITION, why);
+    private static Refused precondition(String why) {
+        return new Refused(Refused.Code.FAILED_PRECONDITION, why);
     }
 
     /** One that is too old to be paid counts as cancelled, as lnd has it. */
-    private static NodeApi.InvoiceState state(InvoiceView view, Clock clock) {
+    private static InvoiceState state(InvoiceView view, Clock clock) {
         StoredInvoice invoice = view.invoice();
         boolean tooOld = clock.instant().getEpochSecond() >= invoice.createdAt() + invoice.expirySeconds();
-        return view.status() == InvoiceStatus.OPEN && tooOld ? NodeApi.InvoiceState.CANCELED : state(view.status());
+        return view.status() == InvoiceStatus.OPEN && tooOld ? InvoiceState.CANCELED : state(view.status());
     }
 
-    static NodeApi.Invoice invoice(LedgerList.Listed<InvoiceView> listed, Clock clock) {
+    static lnhub.actors.api.Invoice invoice(LedgerList.Listed<InvoiceView> listed, Clock clock) {
         return invoice(listed, state(listed.view(), clock));
     }
 
     /** For news, whose age says nothing: what was open when it was told may have been paid since. */
-    public static NodeApi.Invoice asRecorded(LedgerList.Listed<InvoiceView> listed) {
+    public static lnhub.actors.api.Invoice asRecorded(LedgerList.Listed<InvoiceView> listed) {
         return invoice(listed, state(listed.view().status()));
     }
 
-    private static NodeApi.Invoice invoice(LedgerList.Listed<InvoiceView> listed, NodeApi.InvoiceState state) {
+    private static lnhub.actors.api.Invoice invoice(LedgerList.Listed<InvoiceView> listed, InvoiceState state) {
         InvoiceView view = listed.view();
         StoredInvoice stored = view.invoice();
         Optional<Invoice> written = stored.isKeysend() ? Optional.empty()
                 : Optional.of(decoded(stored.paymentRequest()));
-        return new NodeApi.Invoice(stored.paymentHash(), stored.preimage(), stored.paymentSecret(),
+        return new lnhub.actors.api.Invoice(stored.paymentHash(), stored.preimage(), stored.paymentSecret(),
                 stored.amountMsat().orElse(0), written.flatMap(Invoice::description).orElse(stored.memo()),
                 written.flatMap(Invoice::descriptionHash),
                 stored.paymentRequest(), Instant.ofEpochSecond(stored.createdAt()),
@@ -155,12 +157,12 @@ public record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Cloc
                 arrival.cltvExpiry(), htlc.records());
     }
 
-    private static NodeApi.InvoiceState state(InvoiceStatus status) {
+    private static InvoiceState state(InvoiceStatus status) {
         return switch (status) {
-            case OPEN -> NodeApi.InvoiceState.OPEN;
-            case ACCEPTED -> NodeApi.InvoiceState.ACCEPTED;
-            case SETTLED -> NodeApi.InvoiceState.SETTLED;
-            case CANCELED -> NodeApi.InvoiceState.CANCELED;
+            case OPEN -> InvoiceState.OPEN;
+            case ACCEPTED -> InvoiceState.ACCEPTED;
+            case SETTLED -> InvoiceState.SETTLED;
+            case CANCELED -> InvoiceState.CANCELED;
         };
     }
 

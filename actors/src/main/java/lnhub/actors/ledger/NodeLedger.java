@@ -16,8 +16,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import lnhub.actors.Questions;
+import lnhub.actors.api.Invoice;
 import lnhub.actors.api.LedgerApi;
-import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.Refused;
 import lnhub.actors.books.PaymentBookings;
 import lnhub.actors.invoice.InvoiceAnswer;
 import lnhub.actors.invoice.InvoiceStatus;
@@ -97,7 +98,7 @@ public record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> i
     }
 
     @Override
-    public CompletionStage<List<NodeApi.Invoice>> invoices(Pages pages, boolean pending) {
+    public CompletionStage<List<Invoice>> invoices(Pages pages, boolean pending) {
         Set<State> states = pending ? Set.of(State.OPEN) : ALL;
         Clock asked = Clock.fixed(clock.instant(), clock.getZone());
         return invoiced.page(query(pages, states), pending ? OptionalLong.of(asked.millis()) : OptionalLong.empty())
@@ -124,7 +125,7 @@ public record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> i
     }
 
     @Override
-    public CompletionStage<List<NodeApi.Invoice>> settledInvoices(long after, int limit) {
+    public CompletionStage<List<Invoice>> settledInvoices(long after, int limit) {
         return invoiced.succeeded(after, limit).thenApply(page ->
                 page.stream().map(each -> NodeInvoices.invoice(each, clock)).toList());
     }
@@ -135,9 +136,9 @@ public record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> i
     }
 
     @Override
-    public CompletionStage<NodeApi.Invoice> invoiceAt(Bytes32 address) {
+    public CompletionStage<Invoice> invoiceAt(Bytes32 address) {
         return invoiced.findByAddress(address).thenApply(found -> NodeInvoices.invoice(found.orElseThrow(() ->
-                new NodeApi.Refused(NodeApi.Refused.Code.NOT_FOUND, "there is no invoice with this payment address")),
+                new Refused(Refused.Code.NOT_FOUND, "there is no invoice with this payment address")),
                 clock));
     }
 }

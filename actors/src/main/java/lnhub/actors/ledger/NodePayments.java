@@ -5,11 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import lnhub.actors.api.NodeApi;
-import lnhub.actors.api.NodeApi.AttemptStatus;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.AttemptFailure;
+import lnhub.actors.api.AttemptStatus;
+import lnhub.actors.api.Hop;
+import lnhub.actors.api.Payment;
+import lnhub.actors.api.PaymentStatus;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Route;
 import lnhub.actors.api.RoutingApi.RoutedHtlc;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.actors.entity.SecretSource;
 import lnhub.actors.payment.Attempt;
 import lnhub.actors.payment.PaymentEvent;
@@ -32,13 +37,13 @@ public record NodePayments(Payments payments, SecretSource secrets, LedgerList<P
         Function<PaymentPath, Optional<BlindedTail>> tails) implements PaymentApi {
 
     @Override
-    public Subscription pay(Order order, Updates<NodeApi.Payment> updates) {
+    public Subscription pay(Order order, Updates<Payment> updates) {
         return payments.pay(wanted(order), listener(updates))::run;
     }
 
     @Override
     public Subscription payOver(Order order, ChannelRef channel, List<RoutedHtlc> route,
-            Updates<NodeApi.Payment> updates) {
+            Updates<Payment> updates) {
         List<RouteHop> hops = route.stream().map(htlc -> new RouteHop(htlc.nodeId(), htlc.shortChannelId(),
                 htlc.amountMsat(), htlc.cltvExpiry())).toList();
         return payments.payOver(wanted(order), new RouteFinder.Path(channel, hops), listener(updates))::run;
@@ -56,11 +61,11 @@ public record NodePayments(Payments payments, SecretSource secrets, LedgerList<P
     }
 
     @Override
-    public Subscription track(Bytes32 paymentHash, Updates<NodeApi.Payment> updates) {
+    public Subscription track(Bytes32 paymentHash, Updates<Payment> updates) {
         return payments.track(paymentHash, listener(updates))::run;
     }
 
-    private PaymentListener listener(Updates<NodeApi.Payment> updates) {
+    private PaymentListener listener(Updates<Payment> updates) {
         IndexedPayments indexed = new IndexedPayments(list::number, updates::next);
         return new PaymentListener() {
             @Override
@@ -81,66 +86,69 @@ public record NodePayments(Payments payments, SecretSource secrets, LedgerList<P
     }
 
     /** By lnd's words, to the letter, clients know what has not failed: for other errors they pay again, or refund. */
-    static NodeApi.Refused refusal(PaymentListener.Refusal reason) {
+    static Refused refusal(PaymentListener.Refusal reason) {
         return switch (reason) {
-            case IN_FLIGHT -> new NodeApi.Refused(NodeApi.Refused.Code.ALREADY_EXISTS, "payment is in transition");
-            case PAID -> new NodeApi.Refused(NodeApi.Refused.Code.ALREADY_EXISTS, "invoice is already paid");
-            case NOT_FOUND -> new NodeApi.Refused(NodeApi.Refused.Code.NOT_FOUND, "payment isn't initiated");
+            case IN_FLIGHT -> new Refused(Refused.Code.ALREADY_EXISTS, "payment is in transition");
+            case PAID -> new Refused(Refused.Code.ALREADY_EXISTS, "invoice is already paid");
+            case NOT_FOUND -> new Refused(Refused.Code.NOT_FOUND, "payment isn't initiated");
         };
     }
 
     /** @param number in the ledger, 0 when that is not known */
-    static NodeApi.Payment payment(PaymentView view, long number) {
+    static Payment payment(PaymentView view, long number) {
         PaymentOrder order = view.order();
-        return new NodeApi.Payment(order.paymentHash(), view.preimage(), order.paymentRequest(), order.amountMsat(),
+        return new Payment(order.paymentHash(), view.preimage(), order.paymentRequest(), order.amountMsat(),
                 view.feeMsat(), switch (view.status()) {
-                    case IN_FLIGHT -> NodeApi.PaymentStatus.IN_FLIGHT;
-                    case SUCCEEDED -> NodeApi.PaymentStatus.SUCCEEDED;
-                    case FAILED -> NodeApi.PaymentStatus.FAILED;
-                }, view.failure().map(NodePayments::failure).orElse(NodeApi.PaymentFailure.NONE),
+                    case IN_FLIGHT -> PaymentStatus.IN_FLIGHT;
+                    case SUCCEEDED -> PaymentStatus.SUCCEEDED;
+                    case FAILED -> PaymentStatus.FAILED;
+                }, view.failure().map(NodePayments::failure).orElse(lnhub.actors.api.PaymentFailure.NONE),
                 Instant.ofEpochMilli(view.startedAtMs()), number,
                 view.attempts().stream().map(attempt -> attempt(attempt, order)).toList(), order.paymentSecret(),
                 order.records());
     }
 
-    private static NodeApi.PaymentFailure failure(PaymentFailure failure) {
+    private static lnhub.actors.api.PaymentFailure failure(PaymentFailure failure) {
         return switch (failure) {
-            case TIMEOUT -> NodeApi.PaymentFailure.TIMEOUT;
-            case NO_ROUTE -> NodeApi.PaymentFailure.NO_ROUTE;
-            case ERROR -> NodeApi.PaymentFailure.ERROR;
-            case INCORRECT_PAYMENT_DETAILS -> NodeApi.PaymentFailure.INCORRECT_PAYMENT_DETAILS;
-            case INSUFFICIENT_BALANCE -> NodeApi.PaymentFailure.INSUFFICIENT_BALANCE;
+            case TIMEOUT -> lnhub.actors.api.PaymentFailure.TIMEOUT;
+            case NO_ROUTE -> lnhub.actors.api.PaymentFailure.NO_ROUTE;
+            case ERROR -> lnhub.actors.api.PaymentFailure.ERROR;
+            case INCORRECT_PAYMENT_DETAILS -> lnhub.actors.api.PaymentFailure.INCORRECT_PAYMENT_DETAILS;
+            case INSUFFICIENT_BALANCE -> lnhub.actors.api.PaymentFailure.INSUFFICIENT_BALANCE;
         };
     }
 
-    private static NodeApi.Attempt attempt(Attempt attempt, PaymentOrder order) {
+    private static lnhub.actors.api.Attempt attempt(Attempt attempt, PaymentOrder order) {
         PaymentEvent.AttemptStarted start = attempt.start();
-        NodeApi.Route route = route(start);
+        Route route = route(start);
         Instant started = Instant.ofEpochMilli(start.atMs());
         if (attempt.end().isEmpty()) {
-            return new NodeApi.Attempt(start.number(), AttemptStatus.IN_FLIGHT, route, started, Optional.empty(),
+            return new lnhub.actors.api.Attempt(start.number(), AttemptStatus.IN_FLIGHT, route, started,
+                    Optional.empty(),
                     Optional.empty());
         }
         return switch (attempt.end().get()) {
-            case PaymentEvent.AttemptFailed failed -> new NodeApi.Attempt(start.number(), AttemptStatus.FAILED, route,
+            case PaymentEvent.AttemptFailed failed -> new lnhub.actors.api.Attempt(start.number(), AttemptStatus.FAILED,
+                    route,
                     started, Optional.of(Instant.ofEpochMilli(failed.atMs())),
-                    Optional.of(new NodeApi.AttemptFailure(failed.code(), failed.source())));
-            case PaymentEvent.PaymentSucceeded paid -> new NodeApi.Attempt(start.number(), AttemptStatus.SUCCEEDED,
+                    Optional.of(new AttemptFailure(failed.code(), failed.source())));
+            case PaymentEvent.PaymentSucceeded paid -> new lnhub.actors.api.Attempt(start.number(),
+                    AttemptStatus.SUCCEEDED,
                     route, started, Optional.of(Instant.ofEpochMilli(paid.atMs())), Optional.empty());
         };
     }
 
     /** A hop's amount to forward is what its next HTLC carries; the last one keeps what it gets. */
-    private static NodeApi.Route route(PaymentEvent.AttemptStarted start) {
+    private static Route route(PaymentEvent.AttemptStarted start) {
         List<RouteHop> hops = start.hops();
-        List<NodeApi.Hop> shown = new ArrayList<>(hops.size());
+        List<Hop> shown = new ArrayList<>(hops.size());
         for (int i = 0; i < hops.size(); i++) {
             RouteHop hop = hops.get(i);
             RouteHop sent = hops.get(Math.min(i + 1, hops.size() - 1));
-            shown.add(new NodeApi.Hop(hop.shortChannelId(), hop.nodeId(), 0, sent.amountMsat(),
+            shown.add(new Hop(hop.shortChannelId(), hop.nodeId(), 0, sent.amountMsat(),
                     hop.amountMsat() - sent.amountMsat(), (int) sent.cltvExpiry()));
         }
-        return new NodeApi.Route(hops.getFirst().amountMsat(), start.feeMsat(),
+        return new Route(hops.getFirst().amountMsat(), start.feeMsat(),
                 (int) hops.getFirst().cltvExpiry(), shown);
     }
 }

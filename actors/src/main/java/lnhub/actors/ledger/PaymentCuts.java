@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.Questions;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import lnhub.actors.books.PaymentBookings;
 import lnhub.actors.payment.Attempt;
 import lnhub.actors.payment.PaymentEvent.AttemptFailed;

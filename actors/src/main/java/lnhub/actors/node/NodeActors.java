@@ -30,7 +30,7 @@ import lnhub.actors.Reconciler;
 import lnhub.actors.acceptor.Acceptors;
 import lnhub.actors.acceptor.Verdict;
 import lnhub.actors.api.BooksApi;
-import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.PeerAddress;
 import lnhub.actors.api.TowerApi;
 import lnhub.actors.backup.ChannelSeal;
@@ -70,6 +70,7 @@ import lnhub.actors.entity.SecretSource;
 import lnhub.actors.fees.FeeActor;
 import lnhub.actors.fees.FeeCalls;
 import lnhub.actors.fees.FeeServices;
+import lnhub.actors.fees.Payer;
 import lnhub.actors.forward.HoldingRelay;
 import lnhub.actors.forward.HubRelay;
 import lnhub.actors.forward.NodeChannels;
@@ -124,7 +125,6 @@ import lnhub.actors.peer.Transport;
 import lnhub.actors.peer.ZeroFeeOpenings;
 import lnhub.actors.peer.discovery.PeerBootstrap;
 import lnhub.actors.peer.discovery.PermanentPeers;
-import lnhub.actors.rpc.HubApi;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
 import lnhub.actors.storage.PeerBackupSeal;
@@ -508,14 +508,13 @@ public final class NodeActors {
     }
 
     /** @param recover whether channels that peers return are restored, instead of giving peers new backups */
-    public void exchangeBackups(NodeApi api, boolean recover) {
-        peerStorage.start(api.channelBackups(), recover);
+    public void exchangeBackups(ChannelBackupApi backups, boolean recover) {
+        peerStorage.start(backups, recover);
     }
 
     /** For the rest see {@link ApiServices}. */
-    public NodeApi api(NodeFacts facts, Supplier<Bytes> keptBackup, Supplier<CompletionStage<Void>> stop,
-            TowerApi towers) {
-        ApiServices services = new ApiServices(system, facts, tables,
+    public ApiServices apiServices(NodeFacts facts, Supplier<Bytes> keptBackup, Supplier<CompletionStage<Void>> stop) {
+        return new ApiServices(system, facts, tables,
                 new ApiServices.Channels(directory, members, closingListeners, entities::channel, entities::peer,
                         this::signer, awakening::isOver, acceptors, savedSplices),
                 new ApiServices.ChainAccess(outside.chain(), outside.view(), outside.wallet()),
@@ -525,13 +524,9 @@ public final class NodeActors {
                 new NodeInvoices(invoices, ledger.invoiced(), settings.clock(), outside.view()::likelyHeight),
                 ledger, experience, feeds.forApi(settings.interceptorRequired(), ledger.paid()::number), seal,
                 keptBackup, nodeSigner, stop, new FeeCalls(fees), offers);
-        HubApi api = new HubApi(services, startBooks(services), (point, index) -> index.isEmpty()
-                ? nodeSigner.ecdh(point) : keys.applicationKey(index.getAsInt()).ecdh(point), towers);
-        new ReserveCpfp(services, api.transactions()).start();
-        return api;
     }
 
-    private BooksApi startBooks(ApiServices services) {
+    public BooksApi startBooks(ApiServices services) {
         KryoRegistry registry = AkkaKryoSerializer.registry(system);
         Bookkeeper keeper = new Bookkeeper(tables, outside.chain(),
                 new PaymentBookings(outside.database(), new KryoCodec(registry)),
@@ -564,10 +559,10 @@ public final class NodeActors {
                 ? bootstrap.look() : CompletableFuture.completedStage(null));
     }
 
-    /** Unless it is off. @param api of this process, through which the engine rebalances */
-    public void startFeeEngine(NodeApi api) {
+    /** Unless it is off. */
+    public void startFeeEngine(Payer payer) {
         if (settings.fees().mode() != FeeSettings.Mode.OFF) {
-            system.systemActorOf(FeeActor.create(fees, api, secrets, awakening::isOver, settings.tick()), "fees",
+            system.systemActorOf(FeeActor.create(fees, payer, secrets, awakening::isOver, settings.tick()), "fees",
                     Props.empty());
         }
     }
@@ -600,5 +595,9 @@ public final class NodeActors {
     /** To be called before this process stops, see {@link HandOver}. */
     public void handOver() {
         HandOver.begin(system, directory, peerConnections);
+    }
+
+    public NodeKeys keys() {
+        return keys;
     }
 }

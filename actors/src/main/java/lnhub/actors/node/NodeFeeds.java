@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import lnhub.actors.BriefFailure;
-import lnhub.actors.api.NodeApi.CloseKind;
+import lnhub.actors.api.CloseKind;
 import lnhub.actors.api.NodePortrait;
 import lnhub.actors.api.PeerMessage;
 import lnhub.actors.chain.ChainView;

@@ -1,8 +1,8 @@
 package lnhub.actors.node;
 
-import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.NodePortrait;
 import lnhub.actors.api.PortraitApi;
+import lnhub.actors.api.Refused;
 import lnhub.actors.news.Feed;
 import lnhub.actors.services.Refusals;
 

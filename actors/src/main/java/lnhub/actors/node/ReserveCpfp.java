@@ -28,12 +28,12 @@ import org.slf4j.LoggerFactory;
  * Claims spend only confirmed UTXOs, and a payment of the wallet may have turned the reserve into unconfirmed change.
  * While a force close needs the reserve, such payments are bumped by CPFP, as {@code hub wallet bumpfee} would.
  */
-record ReserveCpfp(ApiServices services, TransactionApi transactions) {
+public record ReserveCpfp(ApiServices services, TransactionApi transactions) {
     private static final Logger LOG = LoggerFactory.getLogger(ReserveCpfp.class);
     private static final Duration CHECK_EVERY = Duration.ofSeconds(15);
     private static final int TARGET_BLOCKS = 2;
 
-    void start() {
+    public void start() {
         Reconciler.every(services.system(), CHECK_EVERY, "bump the payments that hold the reserve", this::run);
     }
 

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import lnhub.actors.StageFailure;
 import lnhub.actors.api.ChannelBackupApi;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.backup.ReturnedChannels;
 import lnhub.actors.backup.SavedChannel;
@@ -42,7 +42,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 
 /** Makes backups of what the node's processes show of their channels, and gives them back to channels that are lost. */
-final class BackupCalls implements ChannelBackupApi {
+public final class BackupCalls implements ChannelBackupApi {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
     private static final Duration PEER_WITHIN = Duration.ofSeconds(5);
 
@@ -51,7 +51,7 @@ final class BackupCalls implements ChannelBackupApi {
     private final BackupFeed feed;
     private final ReturnedChannels returned = new ReturnedChannels();
 
-    BackupCalls(ApiServices services) {
+    public BackupCalls(ApiServices services) {
         this.services = services;
         this.seal = services.seal();
         this.feed = new BackupFeed(services.system(), services.news().channels(), this::made);

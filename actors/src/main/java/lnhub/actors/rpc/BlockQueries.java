@@ -2,12 +2,16 @@ package lnhub.actors.rpc;
 
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import lnhub.actors.api.BestBlock;
 import lnhub.actors.api.BlockApi;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Tip;
@@ -17,7 +21,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /** Passes clients' questions for blocks on to bitcoind, a few at a time: claims must not wait behind them. */
-final class BlockQueries implements BlockApi {
+public final class BlockQueries implements BlockApi {
     private static final int AT_ONCE = 2;
     private static final int MOST_WAITING = 100;
 
@@ -26,7 +30,7 @@ final class BlockQueries implements BlockApi {
             new ArrayDeque<>(Collections.nCopies(AT_ONCE, CompletableFuture.completedStage(null)));
     private final Semaphore room = new Semaphore(MOST_WAITING);
 
-    BlockQueries(ApiServices services) {
+    public BlockQueries(ApiServices services) {
         this.services = services;
     }
 
@@ -58,5 +62,9 @@ final class BlockQueries implements BlockApi {
             return null;
         }));
         return Refusals.ofWallet(answer);
+    }
+
+    public Subscription blocks(Optional<BestBlock> known, Updates<BestBlock> updates) {
+        return BlockStream.start(services, known, updates);
     }
 }

@@ -10,8 +10,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.api.ChainEventApi;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.BlockListener;
 import lnhub.actors.chain.Tip;
@@ -24,7 +24,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /** Looks for the transactions that programs wait for. One reader follows the chain for all, from the first on. */
-final class ChainLookout implements ChainEventApi {
+public final class ChainLookout implements ChainEventApi {
     /** Two weeks. */
     static final int MOST_MISSED = 2_016;
 
@@ -34,7 +34,7 @@ final class ChainLookout implements ChainEventApi {
     private boolean follows;
     private int height;
 
-    ChainLookout(ApiServices services) {
+    public ChainLookout(ApiServices services) {
         this.services = services;
         this.missed = new MissedBlocks(services.chain().blocks());
     }

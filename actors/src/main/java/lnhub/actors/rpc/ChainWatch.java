@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import lnhub.actors.api.ChainEventApi;
 import lnhub.actors.api.ChainEventApi.Place;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Updates;
 import lnhub.actors.chain.Block;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes32;

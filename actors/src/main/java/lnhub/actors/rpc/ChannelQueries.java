@@ -6,31 +6,42 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import lnhub.actors.api.NodeApi.Aliases;
-import lnhub.actors.api.NodeApi.Channel;
-import lnhub.actors.api.NodeApi.Htlc;
-import lnhub.actors.api.NodeApi.Limits;
+import lnhub.actors.api.Alias;
+import lnhub.actors.api.Aliases;
+import lnhub.actors.api.Channel;
+import lnhub.actors.api.ChannelEvent;
+import lnhub.actors.api.CloseKind;
+import lnhub.actors.api.ClosedChannel;
+import lnhub.actors.api.Htlc;
+import lnhub.actors.api.Limits;
 import lnhub.actors.api.SpliceApi;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
+import lnhub.actors.directory.ClosingTransactions;
 import lnhub.actors.directory.ShownChannel;
+import lnhub.actors.news.ChannelNews;
+import lnhub.actors.news.Source;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.AwakeChannels;
 import lnhub.protocol.channel.Balances;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.candidates.SpliceAttempt;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Funding;
 import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.channel.limits.Reserves;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
 /** The node's open channels, from the states that their processes show. */
-final class ChannelQueries {
+public final class ChannelQueries {
     private final ApiServices services;
 
-    ChannelQueries(ApiServices services) {
+    public ChannelQueries(ApiServices services) {
         this.services = services;
     }
 
@@ -38,7 +49,7 @@ final class ChannelQueries {
         return normal.funded().localShutdown().isPresent() || normal.funded().remoteShutdown().isPresent();
     }
 
-    CompletionStage<List<Channel>> open() {
+    public CompletionStage<List<Channel>> open() {
         return new AwakeChannels(services).soon().thenApply(all -> {
             Map<ChannelRef, ShortChannelId> places = places(all);
             return all.stream().flatMap(seen -> seen.state() instanceof Normal normal && !isShuttingDown(normal)
@@ -56,7 +67,7 @@ final class ChannelQueries {
         return places;
     }
 
-    static Channel channel(ShownChannel seen, Normal state, Map<ChannelRef, ShortChannelId> places) {
+    public static Channel channel(ShownChannel seen, Normal state, Map<ChannelRef, ShortChannelId> places) {
         ChannelParams params = state.funded().params();
         Balances balances = Balances.of(state);
         return new Channel(state.funded().funding().outPoint(), state.funded().routingId(), params.remoteNodeId(),
@@ -97,5 +108,50 @@ final class ChannelQueries {
         return new Limits(other.toSelfDelay(), reserveSat, own.dustLimitSat(),
                 other.maxHtlcValueInFlightMsat() < 0 ? Long.MAX_VALUE : other.maxHtlcValueInFlightMsat(),
                 other.htlcMinimumMsat(), other.maxAcceptedHtlcs());
+    }
+
+    public Subscription events(Updates<ChannelEvent> updates) {
+        // lnd has no event for a candidate of a splice.
+        Source<ChannelNews> shown = listener -> services.news().channels().listen(news -> {
+            if (!(news instanceof ChannelNews.Splicing)) {
+                listener.accept(news);
+            }
+        });
+        return shown.map(this::event).listen(updates::next)::run;
+    }
+
+    private ChannelEvent event(ChannelNews news) {
+        return switch (news) {
+            case ChannelNews.Pending pending -> new ChannelEvent.Pending(pending.funding());
+            case ChannelNews.Opened opened -> new ChannelEvent.Opened(channel(opened.channel(),
+                    (Normal) opened.channel().state(), Map.of()));
+            case ChannelNews.Active active -> new ChannelEvent.Active(active.funding(), active.active());
+            case ChannelNews.Closed closed -> new ChannelEvent.Closed(closed(closed.channel()));
+            case ChannelNews.Resolved over -> new ChannelEvent.Resolved(over.funding(), over.funded());
+            case ChannelNews.Splicing _ -> throw new IllegalArgumentException("a candidate of a splice is no event");
+        };
+    }
+
+    /** As {@link lnhub.actors.directory.DirectoryLog} will write it down, but that what is not claimed yet is not settled. */
+    private ClosedChannel closed(ShownChannel shown) {
+        OnChain state = (OnChain) shown.state();
+        ChannelParams params = state.funded().params();
+        CloseKind kind = ClosingTransactions.expected(state).orElseThrow();
+        ClosingTransactions.Spender spender = ClosingTransactions.spender(state).orElseThrow();
+        return new ClosedChannel(state.funded().funding().outPoint(), state.funded().routingId(), params.remoteNodeId(),
+                state.funded().funding().capacitySat(), spender.transaction().txid(), spender.height(),
+                kind != CloseKind.COOPERATIVE ? 0
+                        : ClosingTransactions.settledSat(spender.transaction(), state.funded().deliveryScript()),
+                kind, params.funder(), state.funded().localShutdownFirst(), services.facts().chainHash(), List.of());
+    }
+
+    public List<Alias> aliases() {
+        return services.channels().all().all().stream()
+                .filter(channel -> !channel.params().announced() || channel.params().zeroConf())
+                .map(channel -> new Alias(channel.shortChannelId(), channel.params().alias())).toList();
+    }
+
+    public CompletionStage<Map<Bytes32, String>> memos(List<Bytes32> fundingTxids) {
+        return services.tables().ask(() -> services.tables().labels().of(fundingTxids));
     }
 }

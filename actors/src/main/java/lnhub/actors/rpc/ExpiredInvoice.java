@@ -1,10 +1,10 @@
 package lnhub.actors.rpc;
 
 import java.time.Instant;
-import lnhub.actors.api.NodeApi.Payment;
-import lnhub.actors.api.NodeApi.PaymentStatus;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Payment;
+import lnhub.actors.api.PaymentStatus;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Updates;
 import lnhub.actors.services.Refusals;
 
 /**

@@ -10,11 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import lnhub.actors.api.Forward;
+import lnhub.actors.api.ForwardingPage;
+import lnhub.actors.api.ForwardingQuery;
 import lnhub.actors.api.HtlcEvent;
-import lnhub.actors.api.NodeApi.Forward;
-import lnhub.actors.api.NodeApi.ForwardingPage;
-import lnhub.actors.api.NodeApi.ForwardingQuery;
 import lnhub.actors.api.RecentForwardsApi;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.services.ApiServices;
@@ -29,17 +31,19 @@ import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.units.VisibleText;
 
 /** The forwarding history, with the names that the network has for our channels. */
-final class HistoryQueries implements RecentForwardsApi {
+public final class HistoryQueries implements RecentForwardsApi {
     private static final ShortChannelId UNKNOWN = new ShortChannelId(0);
     private static final int MAX_CHANNELS = 10_000;
 
     private final ApiServices services;
+    private final HtlcEvents htlcs;
 
-    HistoryQueries(ApiServices services) {
+    public HistoryQueries(ApiServices services) {
         this.services = services;
+        this.htlcs = new HtlcEvents(services.channels().all(), services.news().htlcs());
     }
 
-    CompletionStage<ForwardingPage> page(ForwardingQuery query) {
+    public CompletionStage<ForwardingPage> page(ForwardingQuery query) {
         Refusals.within("limit", query.limit(), 1, ForwardingHistory.MAX_LIMIT);
         Refusals.within("offset", query.offset(), 0, Integer.MAX_VALUE);
         Refusals.within("the number of channels", query.incoming().size() + query.outgoing().size(), 0, MAX_CHANNELS);
@@ -129,5 +133,10 @@ final class HistoryQueries implements RecentForwardsApi {
                         state instanceof Live live ? live.funded().routingId() : Optional.empty()));
         return living.isPresent() ? living : services.tables().directory().get(ref.toHex())
                 .flatMap(ChannelDirectory.Listing::shortChannelId);
+    }
+
+    public Subscription htlcs(Updates<HtlcEvent> updates) {
+        updates.next(HtlcEvent.SUBSCRIBED);
+        return htlcs.listen(updates::next)::run;
     }
 }

@@ -9,10 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import lnhub.actors.api.AddInvoice;
+import lnhub.actors.api.DecodedInvoice;
 import lnhub.actors.api.HoldInvoiceApi;
-import lnhub.actors.api.NodeApi.AddInvoice;
-import lnhub.actors.api.NodeApi.DecodedInvoice;
-import lnhub.actors.api.NodeApi.Invoice;
+import lnhub.actors.api.Invoice;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
@@ -33,7 +35,7 @@ import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.MalformedMessage;
 
 /** Invoices: ours, and those we are shown (BOLT 11). */
-final class InvoiceCalls implements HoldInvoiceApi {
+public final class InvoiceCalls implements HoldInvoiceApi {
     private static final int MAX_TEXT = 7_089;
     private static final int MIN_FINAL_DELTA = 18;
     private static final int DEFAULT_FINAL_DELTA = 80;
@@ -42,11 +44,11 @@ final class InvoiceCalls implements HoldInvoiceApi {
 
     private final ApiServices services;
 
-    InvoiceCalls(ApiServices services) {
+    public InvoiceCalls(ApiServices services) {
         this.services = services;
     }
 
-    CompletionStage<Invoice> add(AddInvoice request) {
+    public CompletionStage<Invoice> add(AddInvoice request) {
         return add(request, Optional.empty());
     }
 
@@ -102,7 +104,7 @@ final class InvoiceCalls implements HoldInvoiceApi {
                 peer.feeProportionalMillionths(), peer.cltvExpiryDelta()))));
     }
 
-    CompletionStage<Invoice> lookup(Bytes32 paymentHash) {
+    public CompletionStage<Invoice> lookup(Bytes32 paymentHash) {
         return services.invoices().lookup(paymentHash);
     }
 
@@ -148,7 +150,7 @@ final class InvoiceCalls implements HoldInvoiceApi {
         }
     }
 
-    DecodedInvoice decode(String text) {
+    public DecodedInvoice decode(String text) {
         var invoice = read(text, services.facts());
         return new DecodedInvoice(invoice.payee(), invoice.paymentHash(), invoice.amountMsat().orElse(0),
                 Instant.ofEpochSecond(invoice.timestamp()), Duration.ofSeconds(invoice.expirySeconds()),
@@ -158,5 +160,13 @@ final class InvoiceCalls implements HoldInvoiceApi {
                 InvoiceFields.routeHints(invoice),
                 Optional.of(invoice.paymentSecret()).filter(_ -> invoice.blindedPaths().isEmpty()), invoice.features(),
                 invoice.blindedPaths());
+    }
+
+    public Subscription invoices(long added, long settled, Updates<Invoice> updates) {
+        return InvoicesStream.start(services, added, settled, updates);
+    }
+
+    public Subscription invoice(Bytes32 paymentHash, Updates<Invoice> updates) {
+        return InvoiceStream.start(services, paymentHash, updates);
     }
 }

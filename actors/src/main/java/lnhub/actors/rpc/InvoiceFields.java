@@ -2,7 +2,7 @@ package lnhub.actors.rpc;
 
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.RouteHint;
 import lnhub.actors.services.NodeFacts;
 import lnhub.protocol.invoice.FallbackAddress;
 import lnhub.protocol.invoice.Invoice;
@@ -15,9 +15,9 @@ public final class InvoiceFields {
     private InvoiceFields() {
     }
 
-    public static List<List<NodeApi.RouteHint>> routeHints(Invoice invoice) {
+    public static List<List<RouteHint>> routeHints(Invoice invoice) {
         return invoice.routingHints().stream().map(hint -> hint.hops().stream()
-                .map(hop -> new NodeApi.RouteHint(hop.nodeId(), hop.shortChannelId(), hop.feeBaseMsat(),
+                .map(hop -> new RouteHint(hop.nodeId(), hop.shortChannelId(), hop.feeBaseMsat(),
                         hop.feeProportionalMillionths(), hop.cltvExpiryDelta())).toList()).toList();
     }
 

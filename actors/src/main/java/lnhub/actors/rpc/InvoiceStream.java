@@ -3,11 +3,11 @@ package lnhub.actors.rpc;
 import java.time.Duration;
 import java.util.Optional;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.NodeApi.Invoice;
-import lnhub.actors.api.NodeApi.InvoiceState;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Invoice;
+import lnhub.actors.api.InvoiceState;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.actors.services.ApiServices;
 import lnhub.protocol.units.Bytes32;
 

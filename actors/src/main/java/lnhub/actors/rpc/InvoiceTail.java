@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
-import lnhub.actors.api.NodeApi.Invoice;
+import lnhub.actors.api.Invoice;
 
 /**
  * Tells of the invoices in a list from a number on, for as long as it grows. It is read on whenever there is news: so

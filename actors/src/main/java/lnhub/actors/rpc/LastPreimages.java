@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import lnhub.actors.BriefFailure;
-import lnhub.actors.api.PluginApi.Place;
+import lnhub.actors.api.Place;
 import lnhub.actors.directory.DirectoryLog;
 import lnhub.actors.directory.Tables;
 import lnhub.actors.forward.HoldingRelay;

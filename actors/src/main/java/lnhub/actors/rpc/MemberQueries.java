@@ -29,7 +29,7 @@ import lnhub.actors.messages.Entities;
 import lnhub.actors.services.ApiServices;
 
 /** The processes of the node. They are asked for when one is in trouble, so nothing here waits for all of them. */
-final class MemberQueries {
+public final class MemberQueries {
     private static final Duration WITHIN = Duration.ofSeconds(3);
 
     private final ApiServices services;
@@ -56,11 +56,11 @@ final class MemberQueries {
         }
     }
 
-    MemberQueries(ApiServices services) {
+    public MemberQueries(ApiServices services) {
         this.services = services;
     }
 
-    CompletionStage<List<NodeMember>> list() {
+    public CompletionStage<List<NodeMember>> list() {
         Address self = Cluster.get(services.system()).selfMember().address();
         return shards(Entities.CHANNEL).thenCombine(shards(Entities.PEER), Shards::new)
                 .thenCombine(services.channels().members().loads(self), (shards, loads) -> list(self, shards, loads));

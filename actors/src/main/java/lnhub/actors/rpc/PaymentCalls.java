@@ -3,12 +3,12 @@ package lnhub.actors.rpc;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.NodeApi.Payment;
-import lnhub.actors.api.NodeApi.PaymentStatus;
-import lnhub.actors.api.NodeApi.PaymentTarget;
-import lnhub.actors.api.NodeApi.SendPayment;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Payment;
+import lnhub.actors.api.PaymentStatus;
+import lnhub.actors.api.PaymentTarget;
+import lnhub.actors.api.SendPayment;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.actors.payment.PaymentOrder;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.PaymentApi;
@@ -24,18 +24,18 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
 
 /** Payments of the operator's, made into orders that leave no question open. */
-final class PaymentCalls {
+public final class PaymentCalls {
     /** No node forwards what expires later (BOLT 4, "max_htlc_cltv Selection"). */
     private static final int MAX_CLTV_EXPIRY_DELTA = 2_016;
     private static final int MAX_OUTGOING = 1_000;
 
     private final ApiServices services;
 
-    PaymentCalls(ApiServices services) {
+    public PaymentCalls(ApiServices services) {
         this.services = services;
     }
 
-    Subscription send(SendPayment request, Updates<Payment> updates) {
+    public Subscription send(SendPayment request, Updates<Payment> updates) {
         Updates<Payment> wanted = request.inFlightUpdates() ? updates : onlyLast(updates);
         if (request.target() instanceof PaymentTarget.ToInvoice target) {
             Invoice invoice = read(target);
@@ -47,7 +47,7 @@ final class PaymentCalls {
         return services.payments().pay(order(request), wanted);
     }
 
-    Subscription track(Bytes32 paymentHash, Updates<Payment> updates) {
+    public Subscription track(Bytes32 paymentHash, Updates<Payment> updates) {
         return services.payments().track(paymentHash, updates);
     }
 
@@ -171,5 +171,9 @@ final class PaymentCalls {
                 updates.failed(cause);
             }
         };
+    }
+
+    public Subscription payments(Updates<Payment> updates) {
+        return services.news().payments().listen(updates::next)::run;
     }
 }

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import lnhub.actors.api.NodeApi.CloseKind;
-import lnhub.actors.api.NodeApi.ClosedChannel;
-import lnhub.actors.api.NodeApi.PendingChannel;
-import lnhub.actors.api.NodeApi.PendingHtlc;
-import lnhub.actors.api.NodeApi.PendingState;
+import lnhub.actors.api.CloseKind;
+import lnhub.actors.api.ClosedChannel;
+import lnhub.actors.api.PendingChannel;
+import lnhub.actors.api.PendingHtlc;
+import lnhub.actors.api.PendingState;
 import lnhub.actors.directory.ClosingTransactions;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.directory.Tables;
@@ -42,7 +42,7 @@ import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.units.Bytes32;
 
 /** Channels that open or close, from the states that their processes show; those that ended, from a table. */
-final class PendingChannelQueries {
+public final class PendingChannelQueries {
     /** One answer holds them all: 100,000 are some tens of megabytes. */
     private static final int MAX_CLOSED = 100_000;
     /** Strangers can give up so many openings every day. */
@@ -52,14 +52,14 @@ final class PendingChannelQueries {
     private final ApiServices services;
     private final ClaimQueries claims;
 
-    PendingChannelQueries(ApiServices services) {
+    public PendingChannelQueries(ApiServices services) {
         this.services = services;
         this.claims = new ClaimQueries(services);
     }
 
     // --- opening and closing ---
 
-    CompletionStage<List<PendingChannel>> pending() {
+    public CompletionStage<List<PendingChannel>> pending() {
         return new AwakeChannels(services).soon().thenCompose(this::written).thenCompose(this::withoutImpostors)
                 .thenCompose(this::pending);
     }
@@ -164,7 +164,7 @@ final class PendingChannelQueries {
 
     // --- ended ---
 
-    CompletionStage<List<ClosedChannel>> closed() {
+    public CompletionStage<List<ClosedChannel>> closed() {
         ChannelClosings closings = services.tables().closings();
         String unfunded = CloseKind.FUNDING_CANCELED.name();
         return services.tables().ask(() -> Stream.concat(Tables.<ChannelClosings.Closing>all((after, limit) ->

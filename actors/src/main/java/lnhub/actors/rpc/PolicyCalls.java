@@ -12,14 +12,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.api.NodeApi.ChannelFee;
-import lnhub.actors.api.NodeApi.FeeReport;
-import lnhub.actors.api.NodeApi.PolicyFailure;
-import lnhub.actors.api.NodeApi.PolicyUpdate;
+import lnhub.actors.api.ChannelFee;
+import lnhub.actors.api.FeeReport;
+import lnhub.actors.api.PolicyFailure;
+import lnhub.actors.api.PolicyUpdate;
+import lnhub.actors.api.Refused;
+import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
+import lnhub.protocol.channel.Normal;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelUpdate;
@@ -29,7 +32,7 @@ import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.graph.Direction;
 
 /** What we ask for forwarding, and what it has brought. */
-final class PolicyCalls {
+public final class PolicyCalls {
     private static final long MAX_U32 = 0xFFFF_FFFFL;
     private static final Executor NEXT_LOOK = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
     /** Three seconds. */
@@ -37,12 +40,12 @@ final class PolicyCalls {
 
     private final ApiServices services;
 
-    PolicyCalls(ApiServices services) {
+    public PolicyCalls(ApiServices services) {
         this.services = services;
     }
 
     /** A policy takes effect once it is stored, so that a restart does not undo what peers were told. */
-    CompletionStage<List<PolicyFailure>> update(Optional<OutPoint> funding, PolicyUpdate update) {
+    public CompletionStage<List<PolicyFailure>> update(Optional<OutPoint> funding, PolicyUpdate update) {
         check(update);
         List<PolicyFailure> failures = new ArrayList<>();
         Map<ChannelRef, RelayPolicy> changes = new LinkedHashMap<>();
@@ -137,7 +140,7 @@ final class PolicyCalls {
 
     // --- what it has brought ---
 
-    CompletionStage<FeeReport> report() {
+    public CompletionStage<FeeReport> report() {
         List<ChannelFee> channels = services.channels().all().all().stream().map(channel -> new ChannelFee(
                 channel.funding().outPoint(), Optional.of(channel.shortChannelId()), channel.policy().feeBaseMsat(),
                 channel.policy().feeProportionalMillionths(), GraphQueries.shown(channel.policy().inbound()))).toList();
@@ -149,5 +152,16 @@ final class PolicyCalls {
     private long feesMsat(Instant now, int days) throws SQLException {
         return services.tables().history().totals(now.minus(Duration.ofDays(days)).toEpochMilli(), Long.MAX_VALUE)
                 .feeMsat();
+    }
+
+    public CompletionStage<Void> announce(OutPoint funding, boolean disabled, boolean mustBeActive) {
+        return services.channels().members().find(funding).thenCompose(found -> {
+            ShownChannel channel = found.filter(shown -> shown.state() instanceof Normal).orElseThrow(() ->
+                    Refusals.notFound("no open channel has this funding output"));
+            if (mustBeActive && !channel.connected()) {
+                throw new Refused(Refused.Code.FAILED_PRECONDITION, "the channel is not active: its peer is away");
+            }
+            return setDisabled(channel.ref(), disabled);
+        });
     }
 }

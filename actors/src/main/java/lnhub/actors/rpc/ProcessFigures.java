@@ -29,12 +29,12 @@ import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.units.ChannelRef;
 
 /** What this process sees and counts by itself. */
-final class ProcessFigures implements FiguresApi {
+public final class ProcessFigures implements FiguresApi {
     private final ApiServices services;
     private final NodeChannels channels;
     private volatile Instant lastBlock;
 
-    ProcessFigures(ApiServices services) {
+    public ProcessFigures(ApiServices services) {
         this.services = services;
         this.channels = services.channels().all();
         Clock clock = services.facts().clock();

@@ -3,7 +3,8 @@ package lnhub.actors.rpc;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.RouteHint;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.channel.Balances;
 import lnhub.protocol.channel.Live;
@@ -53,13 +54,13 @@ final class RouteHints {
         return Math.clamp(balances.remoteMsat() - keptSat * 1000, 0, inFlightMsat < 0 ? Long.MAX_VALUE : inFlightMsat);
     }
 
-    /** @throws NodeApi.Refused when there are too many, or one does not fit into an invoice */
-    static List<RoutingHint> given(List<List<NodeApi.RouteHint>> paths) {
+    /** @throws Refused when there are too many, or one does not fit into an invoice */
+    static List<RoutingHint> given(List<List<RouteHint>> paths) {
         Refusals.within("the number of routing hints", paths.size(), 0, MAX);
         return paths.stream().map(path -> Refusals.read("routing hint", path, RouteHints::hint)).toList();
     }
 
-    private static RoutingHint hint(List<NodeApi.RouteHint> path) {
+    private static RoutingHint hint(List<RouteHint> path) {
         return new RoutingHint(path.stream().map(hop -> new RoutingHint.Hop(hop.nodeId(), hop.shortChannelId(),
                 hop.feeBaseMsat(), hop.feeProportionalMillionths(), hop.cltvExpiryDelta())).toList());
     }

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import lnhub.actors.api.NodeApi;
-import lnhub.actors.api.NodeApi.QueryRoutes;
+import lnhub.actors.api.Hop;
+import lnhub.actors.api.QueryRoutes;
+import lnhub.actors.api.RouteHint;
 import lnhub.actors.api.RoutingApi.Pair;
 import lnhub.actors.api.RoutingApi.Wishes;
 import lnhub.actors.forward.Circle;
@@ -32,7 +33,7 @@ import lnhub.routing.path.RouteRequest;
 import lnhub.routing.path.RouteResult;
 
 /** Ways through the network, as the operator wants them. */
-final class RouteQueries {
+public final class RouteQueries {
     static final int MAX_FINAL_DELTA = 2_016;
     static final long MAX_AMOUNT_MSAT = 2_100_000_000_000_000_000L;
     private static final int MAX_HINTS = 20;
@@ -41,12 +42,12 @@ final class RouteQueries {
     private final ApiServices services;
     private final CurrentPathFinder paths;
 
-    RouteQueries(ApiServices services) {
+    public RouteQueries(ApiServices services) {
         this.services = services;
         this.paths = new CurrentPathFinder(services.network().graph());
     }
 
-    CompletionStage<List<NodeApi.Route>> find(QueryRoutes query) {
+    public CompletionStage<List<lnhub.actors.api.Route>> find(QueryRoutes query) {
         Refusals.within("the amount in millisatoshi", query.amountMsat(), 1, MAX_AMOUNT_MSAT);
         Refusals.within("the fee limit in millisatoshi", query.feeLimitMsat(), 0, MAX_AMOUNT_MSAT);
         Refusals.within("the final cltv_expiry_delta", query.finalCltvExpiryDelta(), 0, MAX_FINAL_DELTA);
@@ -136,7 +137,7 @@ final class RouteQueries {
     }
 
     /** The public channels of a node. */
-    static Stream<Channel> channels(Graph graph, PublicKey nodeId) {
+    public static Stream<Channel> channels(Graph graph, PublicKey nodeId) {
         return graph.node(nodeId).stream().flatMap(node -> node.channels().stream())
                 .flatMap(id -> graph.channel(id).stream());
     }
@@ -147,9 +148,9 @@ final class RouteQueries {
 
     private static List<HintedChannel> hints(QueryRoutes query) {
         List<HintedChannel> hints = new ArrayList<>();
-        for (List<NodeApi.RouteHint> path : query.routeHints()) {
+        for (List<RouteHint> path : query.routeHints()) {
             for (int i = 0; i < path.size(); i++) {
-                NodeApi.RouteHint hint = path.get(i);
+                RouteHint hint = path.get(i);
                 PublicKey next = i + 1 < path.size() ? path.get(i + 1).nodeId() : query.destination();
                 hints.add(Refusals.read("routing hint", hint, from -> new HintedChannel(from.nodeId(), next,
                         from.shortChannelId(), from.feeBaseMsat(), from.feeProportionalMillionths(),
@@ -160,16 +161,16 @@ final class RouteQueries {
     }
 
     /** What a hop passes on is the next HTLC; the last one keeps its own (BOLT 4, "Payload Format"). */
-    NodeApi.Route route(Route route, int finalDelta) {
+    public lnhub.actors.api.Route route(Route route, int finalDelta) {
         int end = services.chain().view().height() + finalDelta;
-        List<NodeApi.Hop> hops = new ArrayList<>();
+        List<Hop> hops = new ArrayList<>();
         for (int i = 0; i < route.hops().size(); i++) {
             var hop = route.hops().get(i);
             var next = route.hops().get(Math.min(i + 1, route.hops().size() - 1));
-            hops.add(new NodeApi.Hop(hop.shortChannelId(), hop.nodeId(), capacitySat(hop.shortChannelId()),
+            hops.add(new Hop(hop.shortChannelId(), hop.nodeId(), capacitySat(hop.shortChannelId()),
                     next.amountMsat(), hop.feeMsat(), end + next.cltvExpiryDelta()));
         }
-        return new NodeApi.Route(route.hops().getFirst().amountMsat(), route.feeMsat(),
+        return new lnhub.actors.api.Route(route.hops().getFirst().amountMsat(), route.feeMsat(),
                 end + route.cltvExpiryDelta(), List.copyOf(hops));
     }
 

@@ -4,21 +4,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.NodeApi.Payment;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Route;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Payment;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Route;
 import lnhub.actors.api.RoutingApi;
-import lnhub.actors.directory.ShownChannel;
+import lnhub.actors.api.Updates;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.PaymentApi;
 import lnhub.actors.services.Refusals;
-import lnhub.protocol.channel.Normal;
-import lnhub.protocol.transactions.OutPoint;
 
 /** Routes that the operator finds himself, and what the network is told of the node's channels. */
-final class RoutingCalls implements RoutingApi {
+public final class RoutingCalls implements RoutingApi {
     private static final int MAX_HOPS = 20;
     /** No node forwards what expires later (BOLT 4, "max_htlc_cltv Selection"). */
     private static final int MAX_CLTV_EXPIRY_DELTA = 2_016;
@@ -28,7 +25,7 @@ final class RoutingCalls implements RoutingApi {
     private final ApiServices services;
     private final RouteQueries queries;
 
-    RoutingCalls(ApiServices services, RouteQueries queries) {
+    public RoutingCalls(ApiServices services, RouteQueries queries) {
         this.services = services;
         this.queries = queries;
     }
@@ -103,17 +100,5 @@ final class RoutingCalls implements RoutingApi {
         public void failed(Throwable cause) {
             completeExceptionally(cause);
         }
-    }
-
-    @Override
-    public CompletionStage<Void> announce(OutPoint funding, boolean disabled, boolean mustBeActive) {
-        return services.channels().members().find(funding).thenCompose(found -> {
-            ShownChannel channel = found.filter(shown -> shown.state() instanceof Normal).orElseThrow(() ->
-                    Refusals.notFound("no open channel has this funding output"));
-            if (mustBeActive && !channel.connected()) {
-                throw new Refused(Refused.Code.FAILED_PRECONDITION, "the channel is not active: its peer is away");
-            }
-            return new PolicyCalls(services).setDisabled(channel.ref(), disabled);
-        });
     }
 }

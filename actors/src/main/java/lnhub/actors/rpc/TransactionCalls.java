@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.NodeApi.Refused;
 import lnhub.actors.api.PsbtApi;
+import lnhub.actors.api.Refused;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.FreeUtxos;
@@ -50,7 +50,7 @@ import lnhub.protocol.units.Bytes32;
 import org.bitcoinj.core.Transaction;
 
 /** Single transactions on chain. Where lnd's clients look at the words of a refusal, they are lnd's. */
-final class TransactionCalls implements TransactionApi {
+public final class TransactionCalls implements TransactionApi {
     private static final int MAX_TARGET = 1_008;
     /** As for payments of the wallet: more is a slip of the hand. */
     private static final int MAX_FEERATE_PER_KW = 1_000_000;
@@ -63,7 +63,7 @@ final class TransactionCalls implements TransactionApi {
     private final AtomicReference<CompletionStage<Void>> raising =
             new AtomicReference<>(CompletableFuture.completedFuture(null));
 
-    TransactionCalls(ApiServices services, WalletQueries wallet, PsbtApi psbts, FundingAddresses addresses) {
+    public TransactionCalls(ApiServices services, WalletQueries wallet, PsbtApi psbts, FundingAddresses addresses) {
         this.addresses = addresses;
         this.services = services;
         this.wallet = wallet;

@@ -6,9 +6,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.SendCoins;
-import lnhub.actors.api.NodeApi.WalletBalance;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.SendCoins;
+import lnhub.actors.api.WalletBalance;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.FreeUtxos;
@@ -32,7 +32,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /** The node's own money on chain. */
-final class WalletCalls {
+public final class WalletCalls {
     private static final long MAX_MONEY_SAT = 2_100_000_000_000_000L;
     /** A transaction that pays more per kilo weight unit than this (4,000 sat/vB) is a slip of the hand. */
     private static final int MAX_FEERATE_PER_KW = 1_000_000;
@@ -42,16 +42,16 @@ final class WalletCalls {
     private final ApiServices services;
     private final FundingAddresses addresses;
 
-    WalletCalls(ApiServices services, FundingAddresses addresses) {
+    public WalletCalls(ApiServices services, FundingAddresses addresses) {
         this.services = services;
         this.addresses = addresses;
     }
 
-    CompletionStage<String> newAddress() {
+    public CompletionStage<String> newAddress() {
         return WalletQueries.listed(services.chain().wallet().newAddress(), services);
     }
 
-    CompletionStage<WalletBalance> balance() {
+    public CompletionStage<WalletBalance> balance() {
         NodeChannels channels = services.channels().all();
         Wallet wallet = services.chain().wallet();
         return Refusals.ofWallet(wallet.balance().thenCombine(wallet.utxos(), (balance, coins) -> {
@@ -72,7 +72,7 @@ final class WalletCalls {
      * asked for all the same: a wallet that still reads the chain would pay when it has, perhaps hours after the payer
      * was told that nobody knows, and has asked again.
      */
-    CompletionStage<Bytes32> send(SendCoins request) {
+    public CompletionStage<Bytes32> send(SendCoins request) {
         return Errand.of(errand -> send(request, errand));
     }
 

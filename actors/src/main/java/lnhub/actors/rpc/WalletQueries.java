@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.actors.api.WalletApi;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.services.ApiServices;
@@ -25,7 +27,7 @@ import org.bitcoinj.script.Script;
 import org.bitcoinj.script.ScriptException;
 
 /** The node's money on chain as it is shown: its coins from the wallet, its transactions from a table. */
-final class WalletQueries implements WalletApi {
+public final class WalletQueries implements WalletApi {
     private static final int MAX_TARGET = 1_008;
     private static final int MAX_OUTPUTS = 1_000;
     private static final long MAX_MONEY_SAT = 2_100_000_000_000_000L;
@@ -36,7 +38,7 @@ final class WalletQueries implements WalletApi {
 
     private final ApiServices services;
 
-    WalletQueries(ApiServices services) {
+    public WalletQueries(ApiServices services) {
         this.services = services;
     }
 
@@ -153,7 +155,7 @@ final class WalletQueries implements WalletApi {
         }));
     }
 
-    CompletionStage<Optional<Transaction>> transaction(Bytes32 txid) {
+    public CompletionStage<Optional<Transaction>> transaction(Bytes32 txid) {
         return services.tables().ask(() -> services.tables().transactions().find(txid).stream().toList())
                 .thenCompose(this::described).thenApply(found -> found.stream().findFirst());
     }
@@ -197,5 +199,9 @@ final class WalletQueries implements WalletApi {
         } catch (ScriptException | IllegalArgumentException none) {
             return Optional.empty();
         }
+    }
+
+    public Subscription transactions(Updates<Transaction> updates) {
+        return TransactionStream.start(services, this, updates);
     }
 }

@@ -13,10 +13,10 @@ import java.util.function.Supplier;
 import lnhub.actors.api.AcceptorApi;
 import lnhub.actors.api.ExperienceApi;
 import lnhub.actors.api.FeeApi;
+import lnhub.actors.api.Invoice;
 import lnhub.actors.api.LedgerApi;
-import lnhub.actors.api.NodeApi.Invoice;
-import lnhub.actors.api.NodeApi.Payment;
 import lnhub.actors.api.OfferApi;
+import lnhub.actors.api.Payment;
 import lnhub.actors.api.PeerMessage;
 import lnhub.actors.api.PortraitApi;
 import lnhub.actors.backup.ChannelSeal;
@@ -52,7 +52,7 @@ import lnhub.routing.graph.Graph;
  *
  * @param seal makes and opens backups of channels
  * @param keptBackup the last one that this process has outside the database; empty bytes: there is none.
- *     Throws {@link lnhub.actors.api.NodeApi.Refused} where it cannot be read
+ *     Throws {@link lnhub.actors.api.Refused} where it cannot be read
  * @param stop stops the node; completes when nothing of it runs any more
  */
 public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables, Channels channels, ChainAccess chain,

@@ -16,7 +16,7 @@ public final class ChosenFeerate {
      * What is below the mempool's minimum would be relayed by nobody. Only whole satoshis count: bos asks for those of
      * the rate that it has read from us.
      *
-     * @throws lnhub.actors.api.NodeApi.Refused naming what is allowed
+     * @throws lnhub.actors.api.Refused naming what is allowed
      */
     public static void check(OptionalInt feeratePerKw, ChainView chain) {
         int least = chain.mempoolMinimum();
@@ -28,7 +28,7 @@ public final class ChosenFeerate {
                         + " sat per virtual byte at the moment, got " + chosen / PER_KW_IN_PER_VBYTE));
     }
 
-    /** @throws lnhub.actors.api.NodeApi.Refused when no close within this limit would be relayed: none is proposed then */
+    /** @throws lnhub.actors.api.Refused when no close within this limit would be relayed: none is proposed then */
     public static void checkLimit(OptionalInt highestPerKw, ChainView chain) {
         int least = chain.mempoolMinimum();
         highestPerKw.ifPresent(highest -> Refusals.check(highest >= least, "the mempool takes nothing"
@@ -39,7 +39,7 @@ public final class ChosenFeerate {
     /**
      * What pays too little may wait for weeks, with all its coins.
      *
-     * @throws lnhub.actors.api.NodeApi.Refused when no rate is chosen, and none is known
+     * @throws lnhub.actors.api.Refused when no rate is chosen, and none is known
      */
     public static void checkKnown(OptionalInt feeratePerKw, ChainView chain) {
         if (feeratePerKw.isEmpty() && chain.lacksFeeRates()) {

@@ -3,13 +3,13 @@ package lnhub.actors.services;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.NodeApi.AddInvoice;
-import lnhub.actors.api.NodeApi.Invoice;
+import lnhub.actors.api.AddInvoice;
+import lnhub.actors.api.Invoice;
 import lnhub.protocol.invoice.FallbackAddress;
 import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.units.Bytes32;
 
-/** The node's invoices, as {@link lnhub.actors.rpc.InvoiceCalls} needs them. Contracts as in {@link lnhub.actors.api.NodeApi}. */
+/** The node's invoices, as {@link lnhub.actors.rpc.InvoiceCalls} needs them. */
 public interface InvoiceApi {
 
     /**

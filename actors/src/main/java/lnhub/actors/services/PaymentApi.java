@@ -3,10 +3,10 @@ package lnhub.actors.services;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.actors.api.NodeApi.Payment;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Payment;
 import lnhub.actors.api.RoutingApi.RoutedHtlc;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.RoutingHint;
@@ -15,7 +15,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
-/** The node's payments, as {@link lnhub.actors.rpc.PaymentCalls} needs them. Contracts as in {@link lnhub.actors.api.NodeApi}. */
+/** The node's payments, as {@link lnhub.actors.rpc.PaymentCalls} needs them. */
 public interface PaymentApi {
 
     Subscription pay(Order order, Updates<Payment> updates);

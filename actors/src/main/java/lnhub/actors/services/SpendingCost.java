@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import lnhub.actors.api.WalletApi.Coin;
 import lnhub.actors.api.WalletApi.Cost;
 import lnhub.actors.chain.SpendingLimits;
@@ -105,7 +105,7 @@ public final class SpendingCost {
         throw insufficient(coins);
     }
 
-    /** @throws lnhub.actors.api.NodeApi.Refused when they do not pay for all and the fee */
+    /** @throws lnhub.actors.api.Refused when they do not pay for all and the fee */
     public void requireEnough(List<Coin> chosen) {
         if (chosen.isEmpty() || leftSat(chosen) < feeSat(chosen, scriptLengths)) {
             throw insufficient(chosen);

@@ -1,6 +1,6 @@
 package lnhub.actors.services;
 
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Updates;
 
 /** One stream to the operator: nothing follows its end. Used by one actor. */
 public final class UpdateStream<T> {

@@ -14,8 +14,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import lnhub.actors.api.ChannelBackupApi;
-import lnhub.actors.api.NodeApi;
 import lnhub.actors.api.PeerAddress;
+import lnhub.actors.api.Updates;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.peer.PeerConnection;
@@ -68,7 +68,7 @@ public final class PeerStorageService implements StorageMessages {
     public void start(ChannelBackupApi backups, boolean recover) {
         started = Optional.of(new Started(backups,
                 recover ? Optional.of(new PeerRecovery(node, backups)) : Optional.empty()));
-        backups.follow(new NodeApi.Updates<>() {
+        backups.follow(new Updates<>() {
             @Override
             public void next(ChannelBackupApi.Backups made) {
                 ours.changed(made.all().bytes());

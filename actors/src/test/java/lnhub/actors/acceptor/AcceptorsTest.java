@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import lnhub.actors.api.AcceptorApi.Acceptor;
 import lnhub.actors.api.AcceptorApi.Answer;
 import lnhub.actors.api.AcceptorApi.Request;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Updates;
 import lnhub.actors.cluster.TestMember;
 import lnhub.actors.rpc.FakeWallet;
 import lnhub.actors.rpc.TestStates;

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import lnhub.actors.api.AcceptorApi.Answer;
 import lnhub.actors.api.AcceptorApi.Request;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Updates;
 import lnhub.actors.cluster.TestMember;
 import lnhub.actors.rpc.FakeWallet;
 import lnhub.actors.rpc.TestStates;

@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.IntStream;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import lnhub.actors.directory.Tables;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.BookEntries;

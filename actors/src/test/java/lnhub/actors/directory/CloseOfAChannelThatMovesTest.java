@@ -3,8 +3,8 @@ package lnhub.actors.directory;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.NodeApi.CloseChannel;
-import lnhub.actors.api.NodeApi.CloseUpdate;
+import lnhub.actors.api.CloseChannel;
+import lnhub.actors.api.CloseUpdate;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.rpc.HubFixture;
 import lnhub.actors.rpc.RecordedUpdates;
@@ -27,7 +27,7 @@ class CloseOfAChannelThatMovesTest extends HubFixture {
     void whoHasAskedHearsOfItsTransactionBeforeABlockHasIt() throws Exception {
         RecordedUpdates<CloseUpdate> closing = new RecordedUpdates<>();
         ChannelState open = hub.show(1, TestStates.normal(1));
-        hub.api.closeChannel(new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(), Optional.empty(),
+        hub.closeCalls.close(new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(), Optional.empty(),
                 OptionalInt.empty(), false), closing);
         hub.channel.expectMessageClass(ChannelCommand.Ask.class, Duration.ofMinutes(1));
         ChannelState begun = hub.show(1, open.apply(new Event.ShutdownDecided(TestStates.CLOSE_SCRIPT)));

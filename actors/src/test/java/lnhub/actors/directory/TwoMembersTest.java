@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import lnhub.actors.cluster.TestMember;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;

@@ -24,9 +24,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import lnhub.actors.api.Invoice;
+import lnhub.actors.api.InvoiceState;
 import lnhub.actors.api.LedgerApi;
-import lnhub.actors.api.NodeApi;
-import lnhub.actors.api.NodeApi.InvoiceState;
 import lnhub.actors.entity.SecretSource;
 import lnhub.actors.invoice.InvoiceAnswer;
 import lnhub.actors.invoice.InvoiceIssuer;
@@ -108,7 +108,7 @@ class InvoicePaidAtItsEndTest {
     void oneThatIsPaidWhileTheListIsAskedIsNotCalledCancelled(int late) throws Exception {
         StoredInvoice invoice = inItsLastSecond();
         assertThat(answered(api(clock).lookup(invoice.paymentHash()))).isEqualTo(InvoiceState.OPEN);
-        CompletionStage<NodeApi.Invoice> shown = api(clock).lookup(invoice.paymentHash());
+        CompletionStage<Invoice> shown = api(clock).lookup(invoice.paymentHash());
         Runnable question = questions.poll(60, TimeUnit.SECONDS);
 
         assertThat(pay(invoice)).isEqualTo(InvoiceStatus.ACCEPTED);
@@ -152,7 +152,7 @@ class InvoicePaidAtItsEndTest {
 
         NodeLedger other = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), Runnable::run, clock,
                 invoices::expire);
-        NodeApi.Invoice shown = other.invoices(new LedgerApi.Pages(0, true, Optional.empty(), Optional.empty(), 1),
+        Invoice shown = other.invoices(new LedgerApi.Pages(0, true, Optional.empty(), Optional.empty(), 1),
                 false).toCompletableFuture().get().getLast();
 
         assertThat(shown.paymentHash()).isEqualTo(invoice.paymentHash());
@@ -165,7 +165,7 @@ class InvoicePaidAtItsEndTest {
         answered(api(clock).lookup(invoice.paymentHash()));
         NodeLedger ahead = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), Runnable::run,
                 Clock.offset(clock, Duration.ofSeconds(1)), invoices::expire);
-        NodeApi.Invoice shown = ahead.invoices(new LedgerApi.Pages(0, true, Optional.empty(), Optional.empty(), 1),
+        Invoice shown = ahead.invoices(new LedgerApi.Pages(0, true, Optional.empty(), Optional.empty(), 1),
                 false).toCompletableFuture().get().getLast();
 
         assertThat(List.of(shown.state(), pay(invoice))).containsExactly(InvoiceState.CANCELED, InvoiceStatus.CANCELED);
@@ -175,8 +175,8 @@ class InvoicePaidAtItsEndTest {
         return new NodeInvoices(invoices, ledger.invoiced(), own, () -> HEIGHT);
     }
 
-    private InvoiceState answered(CompletionStage<NodeApi.Invoice> asked) throws Exception {
-        CompletableFuture<NodeApi.Invoice> answer = asked.toCompletableFuture();
+    private InvoiceState answered(CompletionStage<Invoice> asked) throws Exception {
+        CompletableFuture<Invoice> answer = asked.toCompletableFuture();
         AtomicBoolean done = new AtomicBoolean();
         answer.whenComplete((shown, failure) -> questions.add(() -> done.set(true)));
         while (!done.get()) {

@@ -19,9 +19,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import lnhub.actors.api.InvoiceState;
 import lnhub.actors.api.LedgerApi.Pages;
 import lnhub.actors.api.LedgerApi.PaymentPage;
-import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.Payment;
+import lnhub.actors.api.Refused;
 import lnhub.actors.invoice.InvoiceAnswer;
 import lnhub.actors.invoice.InvoiceStatus;
 import lnhub.actors.invoice.InvoiceView;
@@ -114,9 +116,9 @@ class NodeLedgerTest {
         });
         PaymentPage all = get(ledger.payments(latest(3), true, true));
         assertThat(all.total()).hasValue(9);
-        assertThat(all.payments()).extracting(NodeApi.Payment::index).containsExactly(7L, 8L, 9L);
-        assertThat(all.payments()).extracting(NodeApi.Payment::failure).containsExactly(NodeApi.PaymentFailure.NONE,
-                NodeApi.PaymentFailure.NO_ROUTE, NodeApi.PaymentFailure.NONE);
+        assertThat(all.payments()).extracting(Payment::index).containsExactly(7L, 8L, 9L);
+        assertThat(all.payments()).extracting(Payment::failure).containsExactly(lnhub.actors.api.PaymentFailure.NONE,
+                lnhub.actors.api.PaymentFailure.NO_ROUTE, lnhub.actors.api.PaymentFailure.NONE);
     }
 
     /** Of two threads the one that reads may be the faster. */
@@ -141,7 +143,7 @@ class NodeLedgerTest {
     }
 
     private List<Long> listed() throws Exception {
-        return get(ledger.payments(latest(9), true, false)).payments().stream().map(NodeApi.Payment::index).toList();
+        return get(ledger.payments(latest(9), true, false)).payments().stream().map(Payment::index).toList();
     }
 
     /** An entity that wakes up tells again what it knows. */
@@ -176,7 +178,7 @@ class NodeLedgerTest {
                         attempt(2, new PaymentSucceeded(2, TestStates.bytes32(1), 6))))));
         assertThat(get(ledger.deletePayments(false, true))).isZero();
         assertThat(get(ledger.payments(latest(9), false, false)).payments()).singleElement().satisfies(left ->
-                assertThat(left.attempts()).extracting(NodeApi.Attempt::id).containsExactly(2L));
+                assertThat(left.attempts()).extracting(lnhub.actors.api.Attempt::id).containsExactly(2L));
     }
 
     @Test
@@ -194,7 +196,7 @@ class NodeLedgerTest {
         }
         for (boolean backwards : List.of(true, false)) {
             List<Long> page = get(ledger.payments(new Pages(0, backwards, Optional.empty(), Optional.empty(), 1_100),
-                    false, false)).payments().stream().map(NodeApi.Payment::index).toList();
+                    false, false)).payments().stream().map(Payment::index).toList();
             assertThat(page).hasSize(1_100).isSorted().doesNotHaveDuplicates();
             assertThat(page.getFirst()).isEqualTo(backwards ? 101 : 1);
         }
@@ -216,15 +218,16 @@ class NodeLedgerTest {
         get(ledger.invoiced().put(new InvoiceView(invoice(2, NOW - 10), 0, Optional.empty())));
         get(ledger.invoiced().find(new InvoiceView(invoice(3, NOW - 9), 0, Optional.empty())));
         get(ledger.invoiced().put(new InvoiceView(invoice(2, NOW - 10), 5_000, Optional.of(NOW * 1000))));
-        List<NodeApi.Invoice> all = get(ledger.invoices(latest(9), false));
-        assertThat(all).extracting(NodeApi.Invoice::state).containsExactly(NodeApi.InvoiceState.CANCELED,
-                NodeApi.InvoiceState.SETTLED, NodeApi.InvoiceState.OPEN);
-        assertThat(all).extracting(NodeApi.Invoice::addIndex).containsExactly(1L, 2L, 3L);
-        assertThat(all).extracting(NodeApi.Invoice::settleIndex).containsExactly(0L, 1L, 0L);
-        assertThat(get(ledger.settledInvoices(0, 9))).extracting(NodeApi.Invoice::addIndex).containsExactly(2L);
+        List<lnhub.actors.api.Invoice> all = get(ledger.invoices(latest(9), false));
+        assertThat(all).extracting(lnhub.actors.api.Invoice::state).containsExactly(InvoiceState.CANCELED,
+                InvoiceState.SETTLED, InvoiceState.OPEN);
+        assertThat(all).extracting(lnhub.actors.api.Invoice::addIndex).containsExactly(1L, 2L, 3L);
+        assertThat(all).extracting(lnhub.actors.api.Invoice::settleIndex).containsExactly(0L, 1L, 0L);
+        assertThat(get(ledger.settledInvoices(0, 9))).extracting(lnhub.actors.api.Invoice::addIndex).containsExactly(
+                2L);
         assertThat(get(ledger.settledInvoices(1, 9))).isEmpty();
         assertThat(get(ledger.lastSettleIndex())).isOne();
-        assertThat(get(ledger.invoices(latest(9), true))).extracting(NodeApi.Invoice::description)
+        assertThat(get(ledger.invoices(latest(9), true))).extracting(lnhub.actors.api.Invoice::description)
                 .containsExactly("n 3");
         assertThat(get(ledger.invoiceAt(TestStates.bytes32(52))).description()).isEqualTo("n 2");
         assertThatThrownBy(() -> get(ledger.invoiceAt(TestStates.bytes32(99)))).hasMessageContaining("no invoice");
@@ -244,22 +247,22 @@ class NodeLedgerTest {
                         old.stream().filter(one -> one.paymentHash().equals(hash)).findAny().orElseThrow(), 2,
                         InvoiceStatus.CANCELED, 0, Optional.empty())), asked::add));
 
-        CompletionStage<List<NodeApi.Invoice>> page = own.invoices(latest(40), false);
+        CompletionStage<List<lnhub.actors.api.Invoice>> page = own.invoices(latest(40), false);
         while (!asked.isEmpty()) {
             assertThat(asked).hasSizeLessThanOrEqualTo(16);
             asked.removeLast().run();
         }
 
-        assertThat(get(page)).extracting(NodeApi.Invoice::addIndex).hasSize(40).isSorted();
+        assertThat(get(page)).extracting(lnhub.actors.api.Invoice::addIndex).hasSize(40).isSorted();
         assertThat(own.invoices(latest(40), false)).isCompleted();
     }
 
     @Test
     void whoSettlesWhileTheChainIsOutOfSightIsToldToTryAgain() {
-        assertThat(NodeInvoices.refusal(NodeApi.InvoiceState.ACCEPTED).code())
-                .isEqualTo(NodeApi.Refused.Code.UNAVAILABLE);
-        assertThat(NodeInvoices.refusal(NodeApi.InvoiceState.CANCELED).code())
-                .isEqualTo(NodeApi.Refused.Code.FAILED_PRECONDITION);
+        assertThat(NodeInvoices.refusal(InvoiceState.ACCEPTED).code())
+                .isEqualTo(Refused.Code.UNAVAILABLE);
+        assertThat(NodeInvoices.refusal(InvoiceState.CANCELED).code())
+                .isEqualTo(Refused.Code.FAILED_PRECONDITION);
     }
 
     private static InvoiceView held(int n, long revision, InvoiceStatus status) {
@@ -271,12 +274,13 @@ class NodeLedgerTest {
     void aPaymentThatWaitsForTheOperatorIsPendingUntilItIsGivenBack() throws Exception {
         get(ledger.invoiced().put(held(1, 2, InvoiceStatus.ACCEPTED)));
         get(ledger.invoiced().put(held(2, 2, InvoiceStatus.ACCEPTED)));
-        assertThat(get(ledger.invoices(latest(9), true))).extracting(NodeApi.Invoice::state)
-                .containsExactly(NodeApi.InvoiceState.ACCEPTED, NodeApi.InvoiceState.ACCEPTED);
+        assertThat(get(ledger.invoices(latest(9), true))).extracting(lnhub.actors.api.Invoice::state)
+                .containsExactly(InvoiceState.ACCEPTED, InvoiceState.ACCEPTED);
         get(ledger.invoiced().put(held(2, 3, InvoiceStatus.CANCELED)));
         get(ledger.invoiced().put(held(2, 2, InvoiceStatus.ACCEPTED)));
-        assertThat(get(ledger.invoices(latest(9), true))).extracting(NodeApi.Invoice::addIndex).containsExactly(1L);
-        assertThat(get(ledger.invoices(latest(9), false))).extracting(NodeApi.Invoice::state)
-                .containsExactly(NodeApi.InvoiceState.ACCEPTED, NodeApi.InvoiceState.CANCELED);
+        assertThat(get(ledger.invoices(latest(9),
+                true))).extracting(lnhub.actors.api.Invoice::addIndex).containsExactly(1L);
+        assertThat(get(ledger.invoices(latest(9), false))).extracting(lnhub.actors.api.Invoice::state)
+                .containsExactly(InvoiceState.ACCEPTED, InvoiceState.CANCELED);
     }
 }

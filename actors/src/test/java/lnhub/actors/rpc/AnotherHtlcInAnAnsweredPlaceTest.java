@@ -3,8 +3,8 @@ package lnhub.actors.rpc;
 import static lnhub.actors.rpc.PluginCallsTest.held;
 
 import java.nio.file.Path;
-import lnhub.actors.api.PluginApi.Decider;
-import lnhub.actors.api.PluginApi.Place;
+import lnhub.actors.api.Decider;
+import lnhub.actors.api.Place;
 import lnhub.protocol.channel.HeldForward;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +35,7 @@ class AnotherHtlcInAnAnsweredPlaceTest {
 
     @Test
     void theProgramIsAsked() throws Exception {
-        Decider decider = hub.api.plugins().decideForwards(forwards);
+        Decider decider = hub.interceptor.decideForwards(forwards);
         HeldForward first = held(0);
         hub.feeds.held().tell(first);
         forwards.expect(first);

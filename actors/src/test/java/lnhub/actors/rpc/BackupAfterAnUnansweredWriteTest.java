@@ -28,7 +28,7 @@ class BackupAfterAnUnansweredWriteTest {
             hub.show(1, TestStates.normal(1));
             hub.show(2, TestStates.awaitingSignature(2));
             RecordedUpdates<Backups> updates = new RecordedUpdates<>();
-            var following = hub.api.channelBackups().follow(updates);
+            var following = hub.backups.follow(updates);
             assertThat(updates.next(Backups.class).all().channels()).containsExactly(TestStates.funding(1));
 
             hub.channels.left(TestStates.ref(2));

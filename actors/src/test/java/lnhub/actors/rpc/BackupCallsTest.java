@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.ChannelBackupApi.Backups;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Refused.Code;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Refused.Code;
 import lnhub.actors.backup.BackupParts;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.backup.SavedChannel;
@@ -81,7 +81,7 @@ class BackupCallsTest {
             hub.show(2, TestStates.awaitingReady(2));
             hub.show(3, TestStates.accepted(3));
             hub.show(4, TestStates.awaitingSignature(4));
-            ChannelBackupApi api = hub.api.channelBackups();
+            ChannelBackupApi api = hub.backups;
             Backups made = TestHub.get(api.backups());
             assertThat(made.all().channels()).containsExactly(TestStates.funding(1), TestStates.funding(2));
             assertThat(api.verify(made.all().bytes())).isEqualTo(made.all().channels());
@@ -105,13 +105,13 @@ class BackupCallsTest {
     void onlyAChannelWithoutARowIsUnknownToTheDatabase() throws Exception {
         Bytes file;
         try (TestHub before = start(1, 2, 3)) {
-            file = TestHub.get(before.api.channelBackups().backups()).all().bytes();
+            file = TestHub.get(before.backups.backups()).all().bytes();
         }
         try (TestHub hub = start("later")) {
             hub.keptBackup = file;
             put(hub, 1, false);
             put(hub, 2, true);
-            Backups made = TestHub.get(hub.api.channelBackups().backups());
+            Backups made = TestHub.get(hub.backups.backups());
             assertThat(made.all().channels()).containsExactlyInAnyOrder(TestStates.funding(1), TestStates.funding(3));
             assertThat(made.lost()).isEqualTo(1);
         }
@@ -123,18 +123,18 @@ class BackupCallsTest {
             put(hub, 1, false);
             put(hub, 9, false);
             hub.awake = false;
-            assertRefused(hub.api.channelBackups().backups(), Code.UNAVAILABLE, "1 channels are still waking up");
-            assertRefused(hub.api.channelBackups().backup(TestStates.funding(9)), Code.UNAVAILABLE, "waking up");
+            assertRefused(hub.backups.backups(), Code.UNAVAILABLE, "1 channels are still waking up");
+            assertRefused(hub.backups.backup(TestStates.funding(9)), Code.UNAVAILABLE, "waking up");
             hub.awake = true;
-            assertThat(TestHub.get(hub.api.channelBackups().backups()).single()).hasSize(1);
+            assertThat(TestHub.get(hub.backups.backups()).single()).hasSize(1);
         }
     }
 
     @Test
     void whatOnlyAnEarlierBackupKnowsIsKeptUntilItIsOver() throws Exception {
         try (TestHub hub = start(1, 2); TestHub empty = start("empty")) {
-            Bytes earlier = TestHub.get(hub.api.channelBackups().backups()).all().bytes();
-            ChannelBackupApi api = empty.api.channelBackups();
+            Bytes earlier = TestHub.get(hub.backups.backups()).all().bytes();
+            ChannelBackupApi api = empty.backups;
             put(empty, 3, true);
             var nothing = TestHub.get(api.backups()).all();
             assertThat(nothing.channels()).isEmpty();
@@ -149,9 +149,9 @@ class BackupCallsTest {
     @Test
     void whoHasLostTheDatabaseGetsWhatTheFileHasAndNeverNothing() throws Exception {
         try (TestHub hub = start(1, 2); TestHub lost = start("lost")) {
-            Backups all = TestHub.get(hub.api.channelBackups().backups());
+            Backups all = TestHub.get(hub.backups.backups());
             assertThat(all.lost()).isZero();
-            ChannelBackupApi api = lost.api.channelBackups();
+            ChannelBackupApi api = lost.backups;
             assertRefused(api.backups(), Code.FAILED_PRECONDITION, "keep the backup that you have");
             lost.keptBackup = all.all().bytes();
             Backups kept = TestHub.get(api.backups());
@@ -166,7 +166,7 @@ class BackupCallsTest {
     void whoFollowsIsNeverToldOfNothing() throws Exception {
         try (TestHub hub = start()) {
             RecordedUpdates<Backups> updates = new RecordedUpdates<>();
-            var following = hub.api.channelBackups().follow(updates);
+            var following = hub.backups.follow(updates);
             hub.show(1, TestStates.awaitingSignature(1));
             hub.show(1, TestStates.awaitingReady(1));
             assertThat(updates.next(Backups.class).all().channels()).as("the first that is told").hasSize(1);
@@ -178,10 +178,10 @@ class BackupCallsTest {
     @Test
     void whatIsLeftOfADamagedBackupIsKept() throws Exception {
         try (TestHub hub = start(1, 2, 3); TestHub lost = start("lost")) {
-            Backups all = TestHub.get(hub.api.channelBackups().backups());
+            Backups all = TestHub.get(hub.backups.backups());
             Bytes bytes = all.all().bytes();
             lost.keptBackup = bytes.slice(0, bytes.length() - 1);
-            ChannelBackupApi api = lost.api.channelBackups();
+            ChannelBackupApi api = lost.backups;
             assertThat(TestHub.get(api.backups()).all().channels())
                     .containsExactly(TestStates.funding(1), TestStates.funding(2));
             byte[] changed = bytes.toArray();
@@ -197,7 +197,7 @@ class BackupCallsTest {
         try (TestHub hub = start(1)) {
             hub.awake = false;
             hub.database.close();
-            assertRefused(hub.api.channelBackups().backups(), Code.UNAVAILABLE, "the database does not answer");
+            assertRefused(hub.backups.backups(), Code.UNAVAILABLE, "the database does not answer");
         }
     }
 
@@ -209,7 +209,7 @@ class BackupCallsTest {
         Bytes backup = new ChannelSeal(new KryoCodec(NodeRegistry.create()), TestStates.bytes32(6))
                 .seal(List.of(new SavedChannel(other, TestStates.output(1), Optional.empty(), 400, List.of())));
         try (TestHub hub = start("hub")) {
-            assertThatThrownBy(() -> hub.api.channelBackups().restore(List.of(backup))).isInstanceOf(Refused.class)
+            assertThatThrownBy(() -> hub.backups.restore(List.of(backup))).isInstanceOf(Refused.class)
                     .hasMessageContaining("import-lnd key");
         }
     }
@@ -217,8 +217,8 @@ class BackupCallsTest {
     @Test
     void onlyWhatIsLostIsRestoredAndOnlyOnce() throws Exception {
         try (TestHub hub = start(1); TestHub lost = start("lost")) {
-            List<Bytes> backup = List.of(TestHub.get(hub.api.channelBackups().backups()).all().bytes());
-            ChannelBackupApi api = lost.api.channelBackups();
+            List<Bytes> backup = List.of(TestHub.get(hub.backups.backups()).all().bytes());
+            ChannelBackupApi api = lost.backups;
             CompletionStage<Integer> first = api.restore(backup);
             answer(lost, ChannelState.NEW);
             var told = (Command.Restore) lost.channel.expectMessageClass(ChannelCommand.Tell.class).command();
@@ -245,8 +245,8 @@ class BackupCallsTest {
     @Test
     void whatWasAbandonedIsRestored() throws Exception {
         try (TestHub before = start(1); TestHub hub = start("later")) {
-            List<Bytes> backup = List.of(TestHub.get(before.api.channelBackups().backups()).all().bytes());
-            CompletionStage<Integer> restored = hub.api.channelBackups().restore(backup);
+            List<Bytes> backup = List.of(TestHub.get(before.backups.backups()).all().bytes());
+            CompletionStage<Integer> restored = hub.backups.restore(backup);
             ChannelState abandoned =
                     TestStates.awaitingReady(1).apply(new Event.FundingAbandoned("the operator has given it up"));
             answer(hub, abandoned);
@@ -262,7 +262,7 @@ class BackupCallsTest {
     void whoFollowsIsToldOfAllAndThenOfEachChange() throws Exception {
         try (TestHub hub = start(1)) {
             RecordedUpdates<Backups> updates = new RecordedUpdates<>();
-            var following = hub.api.channelBackups().follow(updates);
+            var following = hub.backups.follow(updates);
             assertThat(updates.next(Backups.class).all().channels()).containsExactly(TestStates.funding(1));
             hub.show(2, TestStates.awaitingSignature(2));
             hub.show(2, TestStates.awaitingReady(2));
@@ -294,9 +294,9 @@ class BackupCallsTest {
     /** Whatever they were told, this is what the entities of the peer and of the channel know afterwards. */
     private void assertNotDone(Optional<TestConnection> peer, ChannelState channel) throws Exception {
         try (TestHub hub = start(1); TestHub lost = start("lost")) {
-            List<Bytes> backup = List.of(TestHub.get(hub.api.channelBackups().backups()).all().bytes());
+            List<Bytes> backup = List.of(TestHub.get(hub.backups.backups()).all().bytes());
             lost.know(TestStates.PEER, peer);
-            CompletionStage<Integer> restored = lost.api.channelBackups().restore(backup);
+            CompletionStage<Integer> restored = lost.backups.restore(backup);
             answer(lost, ChannelState.NEW);
             lost.channel.expectMessageClass(ChannelCommand.Tell.class);
             answer(lost, channel);
@@ -309,8 +309,8 @@ class BackupCallsTest {
     @Test
     void aRepeatedRestorationSaysWhereThePeerIsThoughOtherChannelsAreInUse() throws Exception {
         try (TestHub hub = start(1, 2); TestHub survivor = start("survivor")) {
-            List<Bytes> backup = List.of(TestHub.get(hub.api.channelBackups().backups()).all().bytes());
-            survivor.api.channelBackups().restore(backup);
+            List<Bytes> backup = List.of(TestHub.get(hub.backups.backups()).all().bytes());
+            survivor.backups.restore(backup);
             answer(survivor, TestStates.normal(1));
             answer(survivor, ChannelState.NEW.apply(
                     new Event.Restored(TestStates.params(2), TestStates.output(2), Optional.of(TestStates.id(2)),

@@ -15,8 +15,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import lnhub.actors.api.FundingApi;
-import lnhub.actors.api.NodeApi.OpenChannel;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.OpenChannel;
+import lnhub.actors.api.Refused;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.messages.ChannelCommand;
@@ -98,7 +98,7 @@ class BatchOpeningTest {
 
     /** @return whom the peers' entities tell how it goes on */
     private List<ActorRef<Outcome>> begin() {
-        answer = hub.api.fundings().openBatch(batch(open(1), open(2))).toCompletableFuture();
+        answer = hub.fundingCalls.openBatch(batch(open(1), open(2))).toCompletableFuture();
         for (int i = 0; i < 2; i++) {
             hub.peer.expectMessageClass(PeerCommand.Query.class).replyTo().tell(new PeerCommand.Status(true,
                     Optional.empty(), false, Optional.of(Features.of(Features.ANCHORS)), 0, 0));
@@ -140,7 +140,7 @@ class BatchOpeningTest {
         beginWithFirst(begin());
         Psbt other = Psbt.of(new UnsignedTransaction(2, List.of(), List.of(FIRST), 0))
                 .spending(TestStates.funding(9), -3, new TransactionOutput(COIN_SAT, FakeSigner.SCRIPT));
-        assertThatThrownBy(() -> TestHub.get(hub.api.psbts().sign(other.encode())))
+        assertThatThrownBy(() -> TestHub.get(hub.psbts.sign(other.encode())))
                 .hasMessageContaining("input 0 spends a coin that is kept for a channel");
     }
 
@@ -228,7 +228,7 @@ class BatchOpeningTest {
         beginWithLast(outcomes);
         lastState = hub.show(2, TestStates.awaitingSignature(2));
         answer.cancel(true);
-        assertThat(TestHub.get(hub.api.pendingChannels())).isEmpty();
+        assertThat(TestHub.get(hub.pendingChannels.pending())).isEmpty();
         last.expectMessageClass(Command.GiveUpOpening.class);
         assertThat(hub.wallet.held).as("its peer may have signed just then").hasSize(1);
         lastState = lastState.apply(new Event.FundingAbandoned(Errand.GIVEN_UP));
@@ -304,7 +304,7 @@ class BatchOpeningTest {
 
     @Test
     void aPeerThatIsAwayIsNamed() {
-        answer = hub.api.fundings().openBatch(batch(open(1))).toCompletableFuture();
+        answer = hub.fundingCalls.openBatch(batch(open(1))).toCompletableFuture();
         hub.peer.expectMessageClass(PeerCommand.Query.class).replyTo().tell(new PeerCommand.Status(false,
                 Optional.empty(), false, Optional.empty(), 0, 0));
         assertNoneIsOpened("peer " + TestStates.key(2) + " is not online");
@@ -312,7 +312,7 @@ class BatchOpeningTest {
 
     @Test
     void aBatchIsBounded() {
-        FundingApi fundings = hub.api.fundings();
+        FundingApi fundings = hub.fundingCalls;
         OpenChannel[] many = new OpenChannel[51];
         Arrays.fill(many, open(1));
         assertThatThrownBy(() -> fundings.openBatch(batch(many))).isInstanceOf(Refused.class)

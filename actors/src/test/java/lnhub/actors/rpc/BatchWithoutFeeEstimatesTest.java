@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import lnhub.actors.api.FundingApi;
-import lnhub.actors.api.NodeApi.OpenChannel;
-import lnhub.actors.api.NodeApi.OpenUpdate;
+import lnhub.actors.api.OpenChannel;
+import lnhub.actors.api.OpenUpdate;
 import lnhub.actors.messages.PeerCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +23,7 @@ class BatchWithoutFeeEstimatesTest {
     void theRateOfABatchCounts() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
             hub.view.feeRatesAreOld();
-            hub.api.fundings().openBatch(new FundingApi.Batch(List.of(OPEN), OptionalInt.of(2_500), 1, ""));
+            hub.fundingCalls.openBatch(new FundingApi.Batch(List.of(OPEN), OptionalInt.of(2_500), 1, ""));
             hub.peer.expectMessageClass(PeerCommand.Query.class);
         }
     }
@@ -32,7 +32,7 @@ class BatchWithoutFeeEstimatesTest {
     void anotherWalletHasARateOfItsOwn() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
             hub.view.feeRatesAreOld();
-            hub.api.fundings().openUnfunded(OPEN, new FundingApi.Outside(TestStates.bytes32(80), Optional.empty(),
+            hub.fundingCalls.openUnfunded(OPEN, new FundingApi.Outside(TestStates.bytes32(80), Optional.empty(),
                     true), new RecordedUpdates<OpenUpdate>());
             hub.peer.expectMessageClass(PeerCommand.Query.class);
         }

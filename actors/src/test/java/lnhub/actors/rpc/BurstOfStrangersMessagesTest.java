@@ -7,8 +7,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import lnhub.actors.api.NodeApi.Updates;
 import lnhub.actors.api.PeerMessage;
+import lnhub.actors.api.Updates;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +43,7 @@ class BurstOfStrangersMessagesTest extends HubFixture {
 
     @Test
     void noMoreIsToldAtOnceThanAStreamHasRoomFor() throws Exception {
-        hub.api.plugins().messages(new Client());
+        hub.peerCalls.messages(new Client());
         CountDownLatch carried = new CountDownLatch(MESSAGES);
         hub.feeds.heard().listen(message -> carried.countDown());
 

@@ -8,8 +8,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import lnhub.actors.api.ChainEventApi;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Refused.Code;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Refused.Code;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.Unspent;
 import lnhub.protocol.claims.ChainTransaction;
@@ -45,7 +45,7 @@ class ChainLookoutTest {
     @BeforeEach
     void start() throws SQLException {
         hub = new TestHub(folder);
-        events = hub.api.chainEvents();
+        events = hub.chainEvents;
     }
 
     @AfterEach

@@ -14,7 +14,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import lnhub.actors.api.NodeApi;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.Subscription;
@@ -73,9 +72,10 @@ class ChannelNotReadSinceTheStartTest {
 
     /** Each refusal takes some seconds. */
     private static void staysRefused(ActorTestKit kit, NodeActors node) {
-        NodeApi api = node.api(new NodeFacts(TestStates.NODE, "0.1", InvoiceNetwork.REGTEST, "regtest",
+        ChannelQueries api = new ChannelQueries(node.apiServices(new NodeFacts(TestStates.NODE, "0.1",
+                InvoiceNetwork.REGTEST, "regtest",
                 SETTINGS.chainHash(), List.of(), Features.EMPTY,
-                ChannelPolicy.DEFAULT, Clock.systemUTC()), () -> Bytes.EMPTY, CompletableFuture::new, null);
+                ChannelPolicy.DEFAULT, Clock.systemUTC()), () -> Bytes.EMPTY, CompletableFuture::new));
         kit.createTestProbe().awaitAssert(MINUTE, () -> assertThat(answer(api)).contains("still waking up"));
         long began = System.nanoTime();
         while (System.nanoTime() - began < HEAD_START.toNanos()) {
@@ -83,8 +83,8 @@ class ChannelNotReadSinceTheStartTest {
         }
     }
 
-    private static String answer(NodeApi api) {
-        return api.channels().handle((all, refused) -> all == null ? refused.toString() : "a list of " + all.size())
+    private static String answer(ChannelQueries api) {
+        return api.open().handle((all, refused) -> all == null ? refused.toString() : "a list of " + all.size())
                 .toCompletableFuture().join();
     }
 

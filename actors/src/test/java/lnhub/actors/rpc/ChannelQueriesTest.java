@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.NodeApi.Channel;
-import lnhub.actors.api.NodeApi.Htlc;
-import lnhub.actors.api.NodeApi.Limits;
-import lnhub.actors.api.NodeApi.NodeInfo;
-import lnhub.actors.api.NodeApi.PendingChannel;
-import lnhub.actors.api.NodeApi.PendingState;
+import lnhub.actors.api.Channel;
+import lnhub.actors.api.Htlc;
+import lnhub.actors.api.Limits;
+import lnhub.actors.api.NodeInfo;
+import lnhub.actors.api.PendingChannel;
+import lnhub.actors.api.PendingState;
 import lnhub.actors.peer.TestConnection;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @Tag("ci")
 class ChannelQueriesTest extends HubFixture {
     private Channel only() throws Exception {
-        List<Channel> channels = TestHub.get(hub.api.channels());
+        List<Channel> channels = TestHub.get(hub.channelQueries.open());
         assertThat(channels).hasSize(1);
         return channels.getFirst();
     }
@@ -62,7 +62,7 @@ class ChannelQueriesTest extends HubFixture {
         hub.awaitLogged(2, 2);
         hub.channels.left(TestStates.ref(2));
         hub.awake = false;
-        CompletionStage<List<Channel>> list = hub.api.channels();
+        CompletionStage<List<Channel>> list = hub.channelQueries.open();
         hub.show(2, TestStates.normal(2));
         assertThat(TestHub.get(list)).hasSize(2);
     }
@@ -73,7 +73,7 @@ class ChannelQueriesTest extends HubFixture {
         hub.show(1, TestStates.normal(1));
         hub.show(2, TestStates.withOutgoing(TestStates.normal(2), 30_000_000,
                 new Origin.Forwarded(TestStates.ref(1), 7)));
-        assertThat(TestHub.get(hub.api.channels())).flatExtracting(Channel::htlcs).singleElement()
+        assertThat(TestHub.get(hub.channelQueries.open())).flatExtracting(Channel::htlcs).singleElement()
                 .extracting(Htlc::forwardingChannel).isEqualTo(Optional.of(TestStates.id(1)));
     }
 
@@ -128,7 +128,7 @@ class ChannelQueriesTest extends HubFixture {
         hub.show(1, TestStates.withOutgoing(TestStates.normal(1), 30_000_000,
                         new Origin.Forwarded(TestStates.ref(2), 0))
                 .apply(new Event.ForceCloseStarted("an HTLC has expired", TestStates.spender(1).raw())));
-        assertThat(find(TestHub.get(hub.api.pendingChannels()), 1).claims())
+        assertThat(find(TestHub.get(hub.pendingChannels.pending()), 1).claims())
                 .anyMatch(claim -> claim.deadline().isPresent());
     }
 
@@ -142,7 +142,7 @@ class ChannelQueriesTest extends HubFixture {
         hub.show(4, TestStates.normal(4).apply(TestStates.spent(TestStates.spender(4), 599,
                 new FundingSpend.Unknown("none that we know"))));
         hub.show(5, TestStates.normal(5));
-        List<PendingChannel> pending = TestHub.get(hub.api.pendingChannels());
+        List<PendingChannel> pending = TestHub.get(hub.pendingChannels.pending());
         assertThat(pending).hasSize(3);
         assertThat(find(pending, 2).state()).isEqualTo(PendingState.OPENING);
         assertThat(find(pending, 2).confirmationsNeeded()).isEqualTo(3);
@@ -154,7 +154,7 @@ class ChannelQueriesTest extends HubFixture {
         assertThat(find(pending, 4).localReserveSat()).isEqualTo(12_000);
         assertThat(only().channelPoint()).isEqualTo(TestStates.funding(5));
         hub.chain.with(FakeChain.HEIGHT);
-        NodeInfo info = TestHub.get(hub.api.info());
+        NodeInfo info = TestHub.get(hub.nodeQueries.info());
         assertThat(List.of(info.pendingChannels(), info.activeChannels(), info.inactiveChannels()))
                 .containsExactly(4, 1, 0);
         assertThat(info.blockTime().getEpochSecond()).isEqualTo(1_700_000_600L);
@@ -169,7 +169,7 @@ class ChannelQueriesTest extends HubFixture {
         Bytes raw = Bytes.fromHex("02000000" + "01" + TestStates.funding(2).txid().toHex() + "01000000" + "00"
                 + "00000080" + "01" + "e803000000000000" + "16" + TestStates.CLOSE_SCRIPT.toHex() + "00000020");
         hub.show(2, TestStates.normal(2).apply(new Event.ForceCloseStarted("asked", raw)));
-        List<PendingChannel> pending = TestHub.get(hub.api.pendingChannels());
+        List<PendingChannel> pending = TestHub.get(hub.pendingChannels.pending());
         assertThat(find(pending, 1).closingTransaction()).isEmpty();
         assertThat(find(pending, 2).closingTransaction()).contains(raw);
         assertThat(find(pending, 2).closingTxid()).contains(ChainTransaction.parse(raw).txid());
@@ -178,7 +178,7 @@ class ChannelQueriesTest extends HubFixture {
     @Test
     void theNodeAnswersWhenTheChainDoesNot() throws Exception {
         hub.chain.reachable = false;
-        NodeInfo info = TestHub.get(hub.api.info());
+        NodeInfo info = TestHub.get(hub.nodeQueries.info());
         assertThat(info.syncedToChain()).isFalse();
         assertThat(info.blockHeight()).isEqualTo(FakeChain.HEIGHT);
     }
@@ -187,14 +187,14 @@ class ChannelQueriesTest extends HubFixture {
     void aPeerIsListedWhileItIsConnected() throws Exception {
         TestConnection connection = TestConnection.of(TestStates.PEER, 9, true, 900).openIn(hub.connections);
         hub.know(TestStates.PEER, Optional.of(connection));
-        assertThat(TestHub.get(hub.api.peers())).singleElement().satisfies(peer -> {
+        assertThat(TestHub.get(hub.peerCalls.peers())).singleElement().satisfies(peer -> {
             assertThat(peer.port()).isEqualTo(9);
             assertThat(peer.bytesReceived()).isEqualTo(901);
         });
-        assertThat(TestHub.get(hub.api.info()).peers()).isEqualTo(1);
+        assertThat(TestHub.get(hub.nodeQueries.info()).peers()).isEqualTo(1);
         connection.closeIn(hub.connections);
-        assertThat(TestHub.get(hub.api.peers())).isEmpty();
-        assertThat(TestHub.get(hub.api.info()).peers()).isZero();
+        assertThat(TestHub.get(hub.peerCalls.peers())).isEmpty();
+        assertThat(TestHub.get(hub.nodeQueries.info()).peers()).isZero();
     }
 
     private static PendingChannel find(List<PendingChannel> channels, int n) {

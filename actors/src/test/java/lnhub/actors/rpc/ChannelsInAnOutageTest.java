@@ -21,7 +21,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import lnhub.actors.api.NodeApi;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.Subscription;
@@ -79,9 +78,10 @@ class ChannelsInAnOutageTest {
     }
 
     private static void failsInAnOutage(ActorTestKit kit, NodeActors node, HikariDataSource tables) throws Exception {
-        NodeApi api = node.api(new NodeFacts(TestStates.NODE, "0.1", InvoiceNetwork.REGTEST, "regtest",
+        ChannelQueries api = new ChannelQueries(node.apiServices(new NodeFacts(TestStates.NODE, "0.1",
+                InvoiceNetwork.REGTEST, "regtest",
                 SETTINGS.chainHash(), List.of(), Features.EMPTY,
-                ChannelPolicy.DEFAULT, Clock.systemUTC()), () -> Bytes.EMPTY, CompletableFuture::new, null);
+                ChannelPolicy.DEFAULT, Clock.systemUTC()), () -> Bytes.EMPTY, CompletableFuture::new));
         TestProbe<ConnectionCommand> connection = kit.createTestProbe();
         node.tell(REF, new Command.CaughtUp(FakeChain.HEIGHT));
         connection.awaitAssert(MINUTE, () -> assertThat(node.directory().isHosted(REF)).isTrue());
@@ -99,8 +99,8 @@ class ChannelsInAnOutageTest {
     }
 
     /** Empty if it is refused. */
-    private static Optional<Integer> listed(NodeApi api) {
-        return api.channels().handle((all, refused) -> Optional.ofNullable(all).map(List::size))
+    private static Optional<Integer> listed(ChannelQueries api) {
+        return api.open().handle((all, refused) -> Optional.ofNullable(all).map(List::size))
                 .toCompletableFuture().join();
     }
 

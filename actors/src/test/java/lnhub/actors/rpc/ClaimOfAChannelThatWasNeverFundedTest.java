@@ -18,11 +18,11 @@ class ClaimOfAChannelThatWasNeverFundedTest extends HubFixture {
 
     @Test
     void isNotInTheMetrics() throws Exception {
-        assertThat(TestHub.get(hub.api.figures().claims())).isEmpty();
+        assertThat(TestHub.get(hub.figures.claims())).isEmpty();
     }
 
     @Test
     void norAmongPendingChannels() throws Exception {
-        assertThat(TestHub.get(hub.api.pendingChannels()).getFirst().claims()).isEmpty();
+        assertThat(TestHub.get(hub.pendingChannels.pending()).getFirst().claims()).isEmpty();
     }
 }

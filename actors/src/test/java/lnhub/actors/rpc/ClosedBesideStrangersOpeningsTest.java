@@ -6,8 +6,8 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.api.NodeApi.CloseKind;
-import lnhub.actors.api.NodeApi.ClosedChannel;
+import lnhub.actors.api.CloseKind;
+import lnhub.actors.api.ClosedChannel;
 import lnhub.persistence.tables.ChannelClosings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class ClosedBesideStrangersOpeningsTest extends HubFixture {
                     FROM channel_closing, SYSTEM_RANGE(1, 100000) AS numbers(n) WHERE kind = 'COOPERATIVE'""");
         }
 
-        assertThat(TestHub.get(hub.api.closedChannels())).filteredOn(one -> one.kind() == CloseKind.COOPERATIVE)
+        assertThat(TestHub.get(hub.pendingChannels.closed())).filteredOn(one -> one.kind() == CloseKind.COOPERATIVE)
                 .extracting(ClosedChannel::channelPoint).containsExactly(TestStates.funding(1));
     }
 }

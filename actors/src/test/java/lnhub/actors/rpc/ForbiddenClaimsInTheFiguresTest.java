@@ -9,17 +9,17 @@ import org.junit.jupiter.api.Test;
 class ForbiddenClaimsInTheFiguresTest extends HubFixture {
     @Test
     void aBitcoindThatForbidsClaimsCountsAsLongSilent() {
-        Instant well = hub.api.figures().now().chain().heard();
+        Instant well = hub.figures.now().chain().heard();
         hub.chain.forbidsClaims = true;
-        assertThat(hub.api.figures().now().chain().heard()).isBefore(well.minusSeconds(600));
+        assertThat(hub.figures.now().chain().heard()).isBefore(well.minusSeconds(600));
     }
 
     @Test
     void soDoesOneWithoutPeersAndTheNodeIsNotSynced() {
-        Instant well = hub.api.figures().now().chain().heard();
-        assertThat(hub.api.info().toCompletableFuture().join().syncedToChain()).isTrue();
+        Instant well = hub.figures.now().chain().heard();
+        assertThat(hub.nodeQueries.info().toCompletableFuture().join().syncedToChain()).isTrue();
         hub.chain.lacksPeers = true;
-        assertThat(hub.api.figures().now().chain().heard()).isBefore(well.minusSeconds(600));
-        assertThat(hub.api.info().toCompletableFuture().join().syncedToChain()).isFalse();
+        assertThat(hub.figures.now().chain().heard()).isBefore(well.minusSeconds(600));
+        assertThat(hub.nodeQueries.info().toCompletableFuture().join().syncedToChain()).isFalse();
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.NodeApi.CloseChannel;
-import lnhub.actors.api.NodeApi.CloseUpdate;
+import lnhub.actors.api.CloseChannel;
+import lnhub.actors.api.CloseUpdate;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
@@ -29,7 +29,7 @@ class ForcedAfterReorganisationTest {
             assertThat(((OnChain) undone).spend()).isEmpty();
             hub.show(1, undone);
             RecordedUpdates<CloseUpdate> closing = new RecordedUpdates<>();
-            hub.api.closeChannel(new CloseChannel(TestStates.funding(1), true, OptionalInt.empty(), Optional.empty(),
+            hub.closeCalls.close(new CloseChannel(TestStates.funding(1), true, OptionalInt.empty(), Optional.empty(),
                     OptionalInt.empty(), false), closing);
             closing.expect(new CloseUpdate.Pending(TestStates.spender(1).txid()));
             assertThat(hub.channel.expectMessageClass(ChannelCommand.Ask.class).command())

@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.NodeApi.CloseChannel;
-import lnhub.actors.api.NodeApi.CloseUpdate;
-import lnhub.actors.api.NodeApi.OpenChannel;
-import lnhub.actors.api.NodeApi.OpenUpdate;
-import lnhub.actors.api.NodeApi.PendingChannel;
+import lnhub.actors.api.CloseChannel;
+import lnhub.actors.api.CloseUpdate;
+import lnhub.actors.api.OpenChannel;
+import lnhub.actors.api.OpenUpdate;
+import lnhub.actors.api.PendingChannel;
 import lnhub.actors.directory.DirectoryLog;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.AwaitingReady;
@@ -83,7 +83,7 @@ class ForeignFundingTest {
     void theOperatorClosesTheChannelThatIsFundedByIt() {
         hub.show(REAL, TestStates.normal(REAL));
         hub.show(STRANGERS, strangers());
-        hub.api.closeChannel(new CloseChannel(FUNDING, true, OptionalInt.empty(), Optional.empty(),
+        hub.closeCalls.close(new CloseChannel(FUNDING, true, OptionalInt.empty(), Optional.empty(),
                 OptionalInt.empty(), false), new RecordedUpdates<CloseUpdate>());
         assertThat(asked.receiveMessage()).isEqualTo(TestStates.ref(REAL));
     }
@@ -96,7 +96,7 @@ class ForeignFundingTest {
     }
 
     private List<OutPoint> listed() throws Exception {
-        return TestHub.get(hub.api.pendingChannels()).stream().map(PendingChannel::channelPoint).toList();
+        return TestHub.get(hub.pendingChannels.pending()).stream().map(PendingChannel::channelPoint).toList();
     }
 
     /** Whoever has the transaction publishes it when its output is listed: only the peer could free the money. */
@@ -140,7 +140,7 @@ class ForeignFundingTest {
     @Test
     void aStrangersChannelThatComesToNothingIsNotTakenForTheOneThatOpens() throws Exception {
         RecordedUpdates<OpenUpdate> opening = new RecordedUpdates<>();
-        hub.api.openChannel(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.empty(),
+        hub.openings.open(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.empty(),
                 OptionalInt.empty(), Optional.empty()), opening);
         hub.peer.expectMessageClass(PeerCommand.Query.class).replyTo().tell(new PeerCommand.Status(true,
                 Optional.empty(), false, Optional.of(Features.of(Features.ANCHORS)), 0, 0));

@@ -10,9 +10,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.NodeApi.CloseChannel;
-import lnhub.actors.api.NodeApi.CloseUpdate;
-import lnhub.actors.api.NodeApi.Refused.Code;
+import lnhub.actors.api.CloseChannel;
+import lnhub.actors.api.CloseUpdate;
+import lnhub.actors.api.Refused.Code;
 import lnhub.actors.directory.AllMembers;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.protocol.channel.ChannelState;
@@ -58,7 +58,7 @@ class LostOrderToCloseTest {
     }
 
     private ChannelCommand.Ask close(boolean force, OptionalInt highestPerKw) {
-        hub.api.closeChannel(new CloseChannel(TestStates.funding(1), force, OptionalInt.empty(), Optional.empty(),
+        hub.closeCalls.close(new CloseChannel(TestStates.funding(1), force, OptionalInt.empty(), Optional.empty(),
                 highestPerKw, false), closing);
         return hub.channel.expectMessageClass(ChannelCommand.Ask.class);
     }

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import lnhub.actors.api.HtlcEvent;
 import lnhub.actors.api.HtlcEvent.What;
-import lnhub.actors.api.NodeApi.Invoice;
-import lnhub.actors.api.NodeApi.InvoiceState;
-import lnhub.actors.api.NodeApi.Refused.Code;
+import lnhub.actors.api.Invoice;
+import lnhub.actors.api.InvoiceState;
+import lnhub.actors.api.Refused.Code;
 import lnhub.actors.api.WalletApi;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.channel.ChannelState;
@@ -52,7 +52,7 @@ class MoneyNewsTest extends HubFixture {
     /** Nothing goes to who has not asked for it yet. */
     private RecordedUpdates<HtlcEvent> follow() throws InterruptedException {
         RecordedUpdates<HtlcEvent> events = new RecordedUpdates<>();
-        hub.api.news().htlcs(events);
+        hub.history.htlcs(events);
         events.expect(HtlcEvent.SUBSCRIBED);
         return events;
     }
@@ -136,12 +136,12 @@ class MoneyNewsTest extends HubFixture {
     @Test
     void theWalletsTransactionsAreToldOnceTheyAreInTheTable() throws Exception {
         RecordedUpdates<WalletApi.Transaction> refused = new RecordedUpdates<>();
-        hub.api.news().transactions(refused);
+        hub.walletQueries.transactions(refused);
         refused.expectRefused(Code.FAILED_PRECONDITION, "listtransactions");
         WalletTransactions table = hub.tables.transactions();
         table.begin();
         RecordedUpdates<WalletApi.Transaction> updates = new RecordedUpdates<>();
-        var following = hub.api.news().transactions(updates);
+        var following = hub.walletQueries.transactions(updates);
         for (int height : List.of(0, FakeChain.HEIGHT - 1)) {
             assertThat(table.put(new WalletTransactions.Row(TestStates.HASH, height, TestStates.bytes32(height % 99),
                     1_000, 500, 0, false, new BitSet(), new BitSet(), Bytes.EMPTY))).isTrue();
@@ -170,17 +170,17 @@ class MoneyNewsTest extends HubFixture {
             hub.payments.listed.add(invoice(n, n == 7 ? 2 : n == 9 ? 1 : 0));
         }
         RecordedUpdates<Invoice> made = new RecordedUpdates<>();
-        var following = hub.api.news().invoices(3, 0, made);
+        var following = hub.invoiceCalls.invoices(3, 0, made);
         for (int n = 4; n <= 50; n++) {
             assertThat(made.next(Invoice.class).addIndex()).isEqualTo(n);
         }
         RecordedUpdates<Invoice> paid = new RecordedUpdates<>();
-        hub.api.news().invoices(0, 1, paid);
+        hub.invoiceCalls.invoices(0, 1, paid);
         assertThat(paid.next(Invoice.class).settleIndex()).isEqualTo(2);
         following.cancel();
         assertThat(List.of(made.isQuiet(), paid.isQuiet())).containsOnly(true);
         RecordedUpdates<Invoice> wrong = new RecordedUpdates<>();
-        assertThatThrownBy(() -> hub.api.news().invoices(-1, 0, wrong))
+        assertThatThrownBy(() -> hub.invoiceCalls.invoices(-1, 0, wrong))
                 .hasMessageContaining("begin with 1");
     }
 }

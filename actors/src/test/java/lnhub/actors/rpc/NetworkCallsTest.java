@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import lnhub.actors.api.NetworkApi;
-import lnhub.actors.api.NetworkApi.NetworkNode;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.NetworkNode;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Signer;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.messages.ChannelCommand;
@@ -52,12 +52,12 @@ class NetworkCallsTest {
     @TempDir
     private Path folder;
     private TestHub hub;
-    private NetworkApi network;
+    private GraphQueries network;
 
     @BeforeEach
     void start() throws Exception {
         hub = new TestHub(folder);
-        network = hub.api.network();
+        network = hub.graphQueries;
         hub.graph.set(Graph.EMPTY.with(announced(PUBLIC, TestStates.key(9))));
         hub.fundings.watch(FUNDING, PUBLIC);
         hub.show(1, TestStates.normal(1));
@@ -110,34 +110,36 @@ class NetworkCallsTest {
 
     @Test
     void peersAreNamedByTheirChannels() {
-        assertThat(network.peerAliases(Set.of(TestStates.id(1), PUBLIC))).isEmpty();
+        assertThat(new AliasQueries(hub.services).peerAliases(Set.of(TestStates.id(1), PUBLIC))).isEmpty();
         byte[] alias = Arrays.copyOf("peer".getBytes(StandardCharsets.UTF_8), Bytes32.SIZE);
         NodeAnnouncement told = new NodeAnnouncement(Signature.wrap(new byte[Signature.SIZE]), Features.EMPTY, 1,
                 TestStates.PEER, Bytes.fromHex("000000"), Bytes32.wrap(alias), Bytes.EMPTY, Bytes.EMPTY);
         hub.graph.set(hub.graph.get().with(announced(ShortChannelId.of(400, 2, 1), TestStates.PEER))
                 .with(new Node.Announced(told, UpdateBudget.full(1, 0))));
-        assertThat(network.peerAliases(Set.of(TestStates.id(1), PUBLIC))).isEqualTo(Map.of(TestStates.id(1), "peer"));
+        assertThat(new AliasQueries(hub.services).peerAliases(Set.of(TestStates.id(1),
+                PUBLIC))).isEqualTo(Map.of(TestStates.id(1), "peer"));
     }
 
     @Test
     void whatItSignsIsKnownAsItsOwn() throws Exception {
         Bytes text = Bytes.wrap("text".getBytes(StandardCharsets.UTF_8));
-        NetworkApi.Signer signer = TestHub.get(network.signer(text, TestHub.get(network.sign(text, false))));
+        SignerCalls calls = new SignerCalls(hub.services, null);
+        Signer signer = TestHub.get(calls.signer(text, TestHub.get(calls.sign(text, false))));
         assertThat(signer.nodeId()).contains(TestStates.NODE);
         assertThat(signer.known()).isTrue();
-        assertThat(TestHub.get(network.signer(text, TestHub.get(network.sign(text, true)))).known()).isFalse();
-        assertThat(Secp256k1.verify(Hashes.sha256(text.unsafeArray()), TestHub.get(network.signBytes(text)),
+        assertThat(TestHub.get(calls.signer(text, TestHub.get(calls.sign(text, true)))).known()).isFalse();
+        assertThat(Secp256k1.verify(Hashes.sha256(text.unsafeArray()), TestHub.get(calls.signBytes(text)),
                 TestStates.NODE)).isTrue();
-        assertThatThrownBy(() -> network.signer(text, "?")).isInstanceOf(Refused.class)
+        assertThatThrownBy(() -> calls.signer(text, "?")).isInstanceOf(Refused.class)
                 .hasMessageContaining("104 characters");
     }
 
     @Test
     void thePeersEntityEndsTheConnection() throws Exception {
-        CompletableFuture<Void> ended = network.disconnect(TestStates.PEER).toCompletableFuture();
+        CompletableFuture<Void> ended = hub.peerCalls.disconnect(TestStates.PEER).toCompletableFuture();
         hub.peer.expectMessageClass(PeerCommand.Disconnect.class).replyTo().tell(new PeerCommand.Answer.Done());
         TestHub.get(ended);
-        CompletableFuture<Void> again = network.disconnect(TestStates.PEER).toCompletableFuture();
+        CompletableFuture<Void> again = hub.peerCalls.disconnect(TestStates.PEER).toCompletableFuture();
         hub.peer.expectMessageClass(PeerCommand.Disconnect.class).replyTo()
                 .tell(new PeerCommand.Answer.Failure("it is not connected"));
         assertThatThrownBy(() -> TestHub.get(again)).isInstanceOf(ExecutionException.class)
@@ -156,17 +158,17 @@ class NetworkCallsTest {
     @Test
     void aChannelIsAbandonedWhenItSaysSo() throws Exception {
         answers(1, TestStates.normal(1));
-        assertThatThrownBy(() -> TestHub.get(network.abandon(TestStates.funding(1))))
+        assertThatThrownBy(() -> TestHub.get(hub.closeCalls.abandon(TestStates.funding(1))))
                 .hasMessageContaining("the channel is not abandoned");
         ChannelState unfunded = hub.show(2, TestStates.awaitingReady(2));
         answers(2, unfunded.apply(new Event.FundingAbandoned("the operator has given it up")));
-        TestHub.get(network.abandon(TestStates.funding(2)));
-        assertThatThrownBy(() -> TestHub.get(network.abandon(TestStates.funding(3))))
+        TestHub.get(hub.closeCalls.abandon(TestStates.funding(2)));
+        assertThatThrownBy(() -> TestHub.get(hub.closeCalls.abandon(TestStates.funding(3))))
                 .hasMessageContaining("channel not found");
     }
 
     private void assertNotAbandoned(int n, String why) {
-        assertThatThrownBy(() -> TestHub.get(network.abandon(TestStates.funding(n)))).hasMessageContaining(why);
+        assertThatThrownBy(() -> TestHub.get(hub.closeCalls.abandon(TestStates.funding(n)))).hasMessageContaining(why);
     }
 
     /** Nobody could get back what such a transaction pays to the channel. */
@@ -184,7 +186,7 @@ class NetworkCallsTest {
         hub.wallet.unseen.add(new Wallet.FundedTransaction(Bytes.EMPTY, funding.txid(), 0, 0));
         assertNotAbandoned(4, "other channels that the same transaction pays for are being opened");
         hub.wallet.unseen.clear();
-        TestHub.get(network.abandon(funding));
+        TestHub.get(hub.closeCalls.abandon(funding));
     }
 
     /** After a stop bitcoind needs some minutes for what it has missed: the funding may be in one of those blocks. */

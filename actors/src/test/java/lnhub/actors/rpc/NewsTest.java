@@ -6,13 +6,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import lnhub.actors.api.NodeApi.CloseKind;
-import lnhub.actors.api.NodeApi.Invoice;
-import lnhub.actors.api.NodeApi.InvoiceState;
-import lnhub.actors.api.NodeApi.Refused.Code;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeNews.BestBlock;
-import lnhub.actors.api.NodeNews.ChannelEvent;
+import lnhub.actors.api.BestBlock;
+import lnhub.actors.api.ChannelEvent;
+import lnhub.actors.api.CloseKind;
+import lnhub.actors.api.Invoice;
+import lnhub.actors.api.InvoiceState;
+import lnhub.actors.api.Refused.Code;
+import lnhub.actors.api.Subscription;
 import lnhub.actors.invoice.InvoiceStatus;
 import lnhub.actors.invoice.InvoiceView;
 import lnhub.actors.invoice.ListedInvoice;
@@ -34,7 +34,7 @@ class NewsTest extends HubFixture {
     @Test
     void theBestBlockComesFirstAndThenEachThatFollows() throws Exception {
         RecordedUpdates<BestBlock> blocks = new RecordedUpdates<>();
-        Subscription following = hub.api.news().blocks(Optional.empty(), blocks);
+        Subscription following = hub.blocks.blocks(Optional.empty(), blocks);
         blocks.expect(block(FakeChain.HEIGHT));
         hub.feeds.blocks().tell(FakeChain.tipAt(FakeChain.HEIGHT));
         hub.feeds.blocks().tell(FakeChain.tipAt(FakeChain.HEIGHT + 1));
@@ -47,15 +47,15 @@ class NewsTest extends HubFixture {
     void whoHasMissedBlocksIsToldOfThem() throws Exception {
         hub.chain.with(593).with(594).with(595).with(596).with(597).with(598).with(599);
         RecordedUpdates<BestBlock> blocks = new RecordedUpdates<>();
-        hub.api.news().blocks(Optional.of(block(597)), blocks);
+        hub.blocks.blocks(Optional.of(block(597)), blocks);
         blocks.expect(block(598), block(599), block(600));
         RecordedUpdates<BestBlock> abandoned = new RecordedUpdates<>();
-        hub.api.news().blocks(Optional.of(new BestBlock(598, TestStates.HASH)), abandoned);
+        hub.blocks.blocks(Optional.of(new BestBlock(598, TestStates.HASH)), abandoned);
         abandoned.expect(block(593), block(594), block(595), block(596), block(597), block(598), block(599),
                 block(600));
         hub.chain.reachable = false;
         RecordedUpdates<BestBlock> unknown = new RecordedUpdates<>();
-        hub.api.news().blocks(Optional.of(block(597)), unknown);
+        hub.blocks.blocks(Optional.of(block(597)), unknown);
         unknown.expectRefused(Code.UNAVAILABLE, "the chain cannot be asked");
     }
 
@@ -63,7 +63,7 @@ class NewsTest extends HubFixture {
     void theLifeOfAChannelIsTold() throws Exception {
         RecordedUpdates<ChannelEvent> events = new RecordedUpdates<>();
         hub.startLog();
-        hub.api.news().channels(events);
+        hub.channelQueries.events(events);
         hub.show(1, TestStates.awaitingSignature(1));
         hub.show(1, TestStates.awaitingReady(1));
         ChannelState open = hub.show(1, TestStates.normal(1));
@@ -98,16 +98,16 @@ class NewsTest extends HubFixture {
     @Test
     void anInvoiceIsFollowedFromWhatItIsToItsEnd() throws Exception {
         RecordedUpdates<Invoice> early = new RecordedUpdates<>();
-        hub.api.news().invoice(TestStates.HASH, early);
+        hub.invoiceCalls.invoice(TestStates.HASH, early);
         assertThat(early.isQuiet()).as("it may still be made").isTrue();
         hub.payments.invoices.put(TestStates.HASH, invoice(InvoiceState.OPEN));
         RecordedUpdates<Invoice> updates = new RecordedUpdates<>();
-        hub.api.news().invoice(TestStates.HASH, updates);
+        hub.invoiceCalls.invoice(TestStates.HASH, updates);
         updates.expect(invoice(InvoiceState.OPEN));
         assertThat(hub.feeds.invoices().isWanted()).isTrue();
         hub.payments.invoices.put(TestStates.HASH, invoice(InvoiceState.SETTLED));
         RecordedUpdates<Invoice> late = new RecordedUpdates<>();
-        hub.api.news().invoice(TestStates.HASH, late);
+        hub.invoiceCalls.invoice(TestStates.HASH, late);
         late.expect(invoice(InvoiceState.SETTLED), RecordedUpdates.END);
         assertThat(List.of(updates.isQuiet(), late.isQuiet())).containsOnly(true);
     }
@@ -118,11 +118,11 @@ class NewsTest extends HubFixture {
                 TestStates.PREIMAGE, OptionalLong.of(1_000), 0, 3_600, 18, "", "");
         hub.payments.invoices.put(TestStates.HASH, invoice(InvoiceState.OPEN));
         RecordedUpdates<Invoice> early = new RecordedUpdates<>();
-        hub.api.news().invoice(TestStates.HASH, early);
+        hub.invoiceCalls.invoice(TestStates.HASH, early);
         early.expect(invoice(InvoiceState.OPEN));
         hub.payments.invoices.put(TestStates.HASH, invoice(InvoiceState.ACCEPTED));
         RecordedUpdates<Invoice> late = new RecordedUpdates<>();
-        hub.api.news().invoice(TestStates.HASH, late);
+        hub.invoiceCalls.invoice(TestStates.HASH, late);
         late.expect(invoice(InvoiceState.ACCEPTED));
 
         for (InvoiceStatus status : List.of(InvoiceStatus.ACCEPTED, InvoiceStatus.SETTLED)) {
@@ -138,7 +138,7 @@ class NewsTest extends HubFixture {
         StoredInvoice stored = new StoredInvoice(TestStates.HASH, Optional.of(TestStates.PREIMAGE),
                 TestStates.PREIMAGE, OptionalLong.of(1_000), TestHub.NOW.getEpochSecond(), 60, 18, "", "");
         RecordedUpdates<Invoice> updates = new RecordedUpdates<>();
-        hub.api.news().invoice(TestStates.HASH, updates);
+        hub.invoiceCalls.invoice(TestStates.HASH, updates);
 
         hub.feeds.invoices().tell(new ListedInvoice(new InvoiceView(stored, 0, Optional.empty()), 1, 0));
         hub.feeds.invoices().tell(new ListedInvoice(

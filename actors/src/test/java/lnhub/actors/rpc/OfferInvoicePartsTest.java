@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.PaymentTarget;
+import lnhub.actors.api.SendPayment;
 import lnhub.actors.services.NodeFacts;
 import lnhub.protocol.blinding.BlindedPath;
 import lnhub.protocol.blinding.PaymentPath;
@@ -40,7 +41,7 @@ class OfferInvoicePartsTest {
         try (TestHub hub = new TestHub(folder)) {
             String invoice = invoice(hub.services.facts(), Features.of(bit));
 
-            new PaymentCalls(hub.services).send(new NodeApi.SendPayment(new NodeApi.PaymentTarget.ToInvoice(invoice, 0),
+            new PaymentCalls(hub.services).send(new SendPayment(new PaymentTarget.ToInvoice(invoice, 0),
                     10, Duration.ofMinutes(1), 16, OptionalInt.empty(), List.of(), true, false, Optional.empty(),
                     Map.of(), Long.MAX_VALUE), null);
 

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import lnhub.actors.api.NodeApi.OpenChannel;
-import lnhub.actors.api.NodeApi.OpenUpdate;
-import lnhub.actors.api.NodeApi.Refused.Code;
+import lnhub.actors.api.OpenChannel;
+import lnhub.actors.api.OpenUpdate;
 import lnhub.actors.api.OpeningApi.Wishes;
+import lnhub.actors.api.Refused.Code;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.messages.PeerCommand;
@@ -25,7 +25,7 @@ class OpeningWishesTest extends HubFixture {
     private final RecordedUpdates<OpenUpdate> opening = new RecordedUpdates<>();
 
     private void open(long capacitySat, long pushMsat, Wishes wishes) {
-        hub.api.openings().open(new OpenChannel(TestStates.PEER, capacitySat, pushMsat, true, OptionalInt.empty(),
+        hub.openings.open(new OpenChannel(TestStates.PEER, capacitySat, pushMsat, true, OptionalInt.empty(),
                 OptionalInt.empty(), Optional.empty()), wishes, opening);
         hub.peer.expectMessageClass(PeerCommand.Query.class).replyTo().tell(new PeerCommand.Status(true,
                 Optional.empty(), false, Optional.of(Features.of(Features.ANCHORS)), 0, 0));
@@ -103,7 +103,7 @@ class OpeningWishesTest extends HubFixture {
                 .tell(new Outcome.FundingPublished(TestStates.funding(1)));
         opening.expect(new OpenUpdate.Pending(TestStates.funding(1)));
         Bytes32 txid = TestStates.funding(1).txid();
-        assertThat(TestHub.get(hub.api.openings().memos(List.of(txid, TestStates.bytes32(99)))))
+        assertThat(TestHub.get(hub.channelQueries.memos(List.of(txid, TestStates.bytes32(99)))))
                 .isEqualTo(Map.of(txid, "for tea"));
     }
 }

@@ -3,7 +3,7 @@ package lnhub.actors.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,8 @@ class OpeningWithoutItsRowTest extends HubFixture {
         hub.channels.left(TestStates.ref(1));
         hub.awake = false; // as Awakening says while one is missed
 
-        assertThatThrownBy(() -> TestHub.get(hub.api.pendingChannels())).cause().isInstanceOfSatisfying(Refused.class,
+        assertThatThrownBy(() -> TestHub.get(hub.pendingChannels.pending())).cause().isInstanceOfSatisfying(
+                Refused.class,
                 refused -> assertThat(refused.code()).isEqualTo(Refused.Code.UNAVAILABLE));
     }
 }

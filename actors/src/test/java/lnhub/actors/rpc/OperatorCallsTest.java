@@ -12,26 +12,30 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import lnhub.actors.api.NodeApi;
-import lnhub.actors.api.NodeApi.Forward;
-import lnhub.actors.api.NodeApi.ForwardingQuery;
-import lnhub.actors.api.NodeApi.Hop;
-import lnhub.actors.api.NodeApi.PaymentStatus;
-import lnhub.actors.api.NodeApi.PaymentTarget;
-import lnhub.actors.api.NodeApi.PolicyFailure;
-import lnhub.actors.api.NodeApi.PolicyUpdate;
-import lnhub.actors.api.NodeApi.QueryRoutes;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Refused.Code;
-import lnhub.actors.api.NodeApi.SendCoins;
-import lnhub.actors.api.NodeApi.SendPayment;
-import lnhub.actors.api.NodeApi.WalletBalance;
+import lnhub.actors.api.AddInvoice;
+import lnhub.actors.api.Forward;
+import lnhub.actors.api.ForwardingQuery;
+import lnhub.actors.api.Hop;
+import lnhub.actors.api.Payment;
+import lnhub.actors.api.PaymentFailure;
+import lnhub.actors.api.PaymentStatus;
+import lnhub.actors.api.PaymentTarget;
 import lnhub.actors.api.PeerAddress;
+import lnhub.actors.api.PolicyFailure;
+import lnhub.actors.api.PolicyUpdate;
+import lnhub.actors.api.QueryRoutes;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Refused.Code;
 import lnhub.actors.api.RoutingApi;
 import lnhub.actors.api.RoutingApi.Wishes;
+import lnhub.actors.api.SendCoins;
+import lnhub.actors.api.SendPayment;
+import lnhub.actors.api.WalletBalance;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.peer.discovery.PermanentPeers;
 import lnhub.actors.services.PaymentApi;
@@ -68,8 +72,8 @@ class OperatorCallsTest {
     @TempDir
     Path folder;
 
-    private static void assertRefused(CompletionStage<?> stage, Code code, String part) {
-        assertThatThrownBy(() -> TestHub.get(stage)).isInstanceOf(ExecutionException.class)
+    private static void assertRefused(Supplier<CompletionStage<?>> call, Code code, String part) {
+        assertThatThrownBy(() -> TestHub.get(TestHub.asked(call))).isInstanceOf(ExecutionException.class)
                 .cause().isInstanceOfSatisfying(Refused.class, refused -> {
                     assertThat(refused.code()).isEqualTo(code);
                     assertThat(refused).hasMessageContaining(part);
@@ -87,7 +91,7 @@ class OperatorCallsTest {
         try (TestHub hub = new TestHub(folder)) {
             hub.show(1, TestStates.normal(1));
             hub.show(2, TestStates.normal(2));
-            assertThat(TestHub.get(hub.api.updatePolicy(Optional.of(TestStates.funding(1)),
+            assertThat(TestHub.get(hub.policies.update(Optional.of(TestStates.funding(1)),
                     policy(40, Optional.of(5_000L), Optional.empty())))).isEmpty();
         }
         try (TestHub hub = new TestHub(folder)) {
@@ -106,8 +110,8 @@ class OperatorCallsTest {
         Optional<OutPoint> channel = Optional.of(TestStates.funding(1));
         try (TestHub hub = new TestHub(folder)) {
             hub.show(1, TestStates.normal(1));
-            TestHub.get(hub.api.updatePolicy(channel, policy(40, Optional.empty(), Optional.ofNullable(set))));
-            TestHub.get(hub.api.updatePolicy(channel, policy(41, Optional.empty(), Optional.empty())));
+            TestHub.get(hub.policies.update(channel, policy(40, Optional.empty(), Optional.ofNullable(set))));
+            TestHub.get(hub.policies.update(channel, policy(41, Optional.empty(), Optional.empty())));
 
             assertThat(hub.channels.policy(TestStates.ref(1)).htlcMaximumMsat()).isEqualTo(stored);
         }
@@ -119,17 +123,18 @@ class OperatorCallsTest {
         Optional<OutPoint> channel = Optional.of(TestStates.funding(1));
         try (TestHub hub = new TestHub(folder)) {
             hub.show(1, TestStates.normal(1));
-            TestHub.get(hub.api.updatePolicy(channel, new PolicyUpdate(7, 8, 40, Optional.empty(), Optional.empty(),
+            TestHub.get(hub.policies.update(channel, new PolicyUpdate(7, 8, 40, Optional.empty(), Optional.empty(),
                     Optional.of(new RoutingApi.InboundFee(-9, -10)))));
-            assertRefused(hub.api.updatePolicy(channel, new PolicyUpdate(7, 8, 40, Optional.empty(), Optional.empty(),
+            assertRefused(() -> hub.policies.update(channel, new PolicyUpdate(7, 8, 40, Optional.empty(),
+                    Optional.empty(),
                     Optional.of(new RoutingApi.InboundFee(0, 1)))), Code.INVALID_ARGUMENT, "positive values");
         }
         try (TestHub hub = new TestHub(folder)) {
             hub.show(1, TestStates.normal(1));
-            TestHub.get(hub.api.updatePolicy(channel, policy(41, Optional.empty(), Optional.empty())));
+            TestHub.get(hub.policies.update(channel, policy(41, Optional.empty(), Optional.empty())));
             assertThat(hub.channels.get(TestStates.ref(1)).orElseThrow().policy().inbound())
                     .isEqualTo(new InboundFee(-9, -10));
-            assertThat(TestHub.get(hub.api.feeReport()).channels().getFirst().inbound())
+            assertThat(TestHub.get(hub.policies.report()).channels().getFirst().inbound())
                     .isEqualTo(new RoutingApi.InboundFee(-9, -10));
         }
     }
@@ -139,9 +144,10 @@ class OperatorCallsTest {
         try (TestHub hub = new TestHub(folder)) {
             hub.show(1, TestStates.normal(1));
             hub.show(2, TestStates.awaitingReady(2));
-            assertRefused(hub.api.updatePolicy(Optional.empty(), policy(33, Optional.empty(), Optional.empty())),
+            assertRefused(() -> hub.policies.update(Optional.empty(), policy(33, Optional.empty(), Optional.empty())),
                     Code.INVALID_ARGUMENT, "must be 34 to 2016, got 33");
-            assertRefused(hub.api.updatePolicy(Optional.empty(), new PolicyUpdate(1L << 32, 0, 40, Optional.empty(),
+            assertRefused(() -> hub.policies.update(Optional.empty(), new PolicyUpdate(1L << 32, 0, 40,
+                    Optional.empty(),
                     Optional.empty(), Optional.empty())), Code.INVALID_ARGUMENT, "must be 0 to 4294967295");
             assertThat(reason(hub, 1, Optional.of(1_999L), Optional.empty())).contains("no HTLC below 2000 msat");
             assertThat(reason(hub, 1, Optional.empty(), Optional.of(900_000_001L)))
@@ -154,7 +160,7 @@ class OperatorCallsTest {
     }
 
     private static String reason(TestHub hub, int n, Optional<Long> minimum, Optional<Long> maximum) throws Exception {
-        List<PolicyFailure> failures = TestHub.get(hub.api.updatePolicy(Optional.of(TestStates.funding(n)),
+        List<PolicyFailure> failures = TestHub.get(hub.policies.update(Optional.of(TestStates.funding(n)),
                 policy(40, minimum, maximum)));
         assertThat(failures).hasSize(1);
         return failures.getFirst().reason();
@@ -173,17 +179,17 @@ class OperatorCallsTest {
             hub.tables.history().insert(LongStream.range(0, 25).mapToObj(n -> new ForwardingHistory.Forward(
                     TestStates.ref(1).value(), n, TestStates.ref(n == 24 ? 9 : 2).value(), 1_100, 1_000,
                     now - n * day / 2)).toList());
-            List<Forward> page = TestHub.get(hub.api.forwardingHistory(new ForwardingQuery(Instant.EPOCH,
+            List<Forward> page = TestHub.get(hub.history.page(new ForwardingQuery(Instant.EPOCH,
                     TestHub.NOW, 20, 3, Set.of(), Set.of()))).forwards();
             assertThat(page).containsExactly(forward(4), forward(3), forward(2));
-            List<Forward> oldest = TestHub.get(hub.api.forwardingHistory(new ForwardingQuery(Instant.EPOCH,
+            List<Forward> oldest = TestHub.get(hub.history.page(new ForwardingQuery(Instant.EPOCH,
                     TestHub.NOW, 0, 1, Set.of(), Set.of()))).forwards();
             assertThat(oldest.getFirst().outgoing()).isEqualTo(new ShortChannelId(0));
-            assertRefused(hub.api.forwardingHistory(new ForwardingQuery(Instant.EPOCH, TestHub.NOW, 0, 50_001,
+            assertRefused(() -> hub.history.page(new ForwardingQuery(Instant.EPOCH, TestHub.NOW, 0, 50_001,
                     Set.of(), Set.of())),
                     Code.INVALID_ARGUMENT, "limit must be 1 to 50000");
-            assertThat(TestHub.get(hub.api.recentForwards().latest(2))).containsExactly(forward(0), forward(1));
-            var report = TestHub.get(hub.api.feeReport());
+            assertThat(TestHub.get(hub.history.latest(2))).containsExactly(forward(0), forward(1));
+            var report = TestHub.get(hub.policies.report());
             assertThat(List.of(report.dayFeesMsat(), report.weekFeesMsat(), report.monthFeesMsat()))
                     .containsExactly(300L, 1_500L, 2_500L);
             assertThat(report.channels()).singleElement()
@@ -206,22 +212,22 @@ class OperatorCallsTest {
     @Test
     void allCoinsAreSentWithoutTheFee() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
-            String address = TestHub.get(hub.api.newAddress());
-            assertThat(TestHub.get(hub.api.walletBalance())).isEqualTo(new WalletBalance(50_000, 7, 9, 0, 25_000));
-            Bytes32 txid = TestHub.get(hub.api.sendCoins(pay(address, 0, OptionalInt.empty())));
+            String address = TestHub.get(hub.walletCalls.newAddress());
+            assertThat(TestHub.get(hub.walletCalls.balance())).isEqualTo(new WalletBalance(50_000, 7, 9, 0, 25_000));
+            Bytes32 txid = TestHub.get(hub.walletCalls.send(pay(address, 0, OptionalInt.empty())));
             assertThat(txid).isEqualTo(TestStates.bytes32(5));
             assertThat(hub.wallet.lastSentSat).isEqualTo(50_000 - FakeWallet.FEE_SAT);
-            assertRefused(hub.api.sendCoins(pay(address, 50_000, OptionalInt.empty())),
+            assertRefused(() -> hub.walletCalls.send(pay(address, 50_000, OptionalInt.empty())),
                     Code.FAILED_PRECONDITION, "needs 50153 sat with the fee, 50000 sat can be spent now");
-            assertRefused(hub.api.sendCoins(pay("x", 1, OptionalInt.empty())),
+            assertRefused(() -> hub.walletCalls.send(pay("x", 1, OptionalInt.empty())),
                     Code.INVALID_ARGUMENT, "address: \"x\" is no regtest address");
-            assertRefused(hub.api.sendCoins(pay(address, 1, OptionalInt.of(252))),
+            assertRefused(() -> hub.walletCalls.send(pay(address, 1, OptionalInt.of(252))),
                     Code.INVALID_ARGUMENT, "must be 253 to 1000000, got 252");
             CoinChoice chosen = new CoinChoice(List.of(TestStates.funding(1)), 1);
-            TestHub.get(hub.api.sendCoins(new SendCoins(address, 0, true, OptionalInt.empty(), "", chosen)));
+            TestHub.get(hub.walletCalls.send(new SendCoins(address, 0, true, OptionalInt.empty(), "", chosen)));
             assertThat(hub.wallet.lastChoice).isEqualTo(chosen);
             hub.wallet.confirmedSat = 100;
-            assertRefused(hub.api.sendCoins(pay(address, 0, OptionalInt.empty())),
+            assertRefused(() -> hub.walletCalls.send(pay(address, 0, OptionalInt.empty())),
                     Code.FAILED_PRECONDITION, "100 sat to spend");
         }
     }
@@ -231,18 +237,18 @@ class OperatorCallsTest {
     @Test
     void connectingAnswersAsThePeerDoes() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
-            var already = hub.api.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofSeconds(10), false);
+            var already = hub.peerCalls.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofSeconds(10), false);
             PeerCommand.Connect connect = hub.peer.expectMessageClass(PeerCommand.Connect.class);
             assertThat(connect.address()).isEqualTo(new PeerCommand.Address("127.0.0.1", 9735));
             connect.replyTo().tell(new PeerCommand.Answer.AlreadyConnected());
-            assertRefused(already, Code.ALREADY_EXISTS, "already connected");
-            var failing = hub.api.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofSeconds(10), false);
+            assertRefused(() -> already, Code.ALREADY_EXISTS, "already connected");
+            var failing = hub.peerCalls.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofSeconds(10), false);
             hub.peer.expectMessageClass(PeerCommand.Connect.class).replyTo()
                     .tell(new PeerCommand.Answer.Failure("connection refused"));
-            assertRefused(failing, Code.UNAVAILABLE, "connection refused");
-            assertRefused(hub.api.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofMillis(20), false),
+            assertRefused(() -> failing, Code.UNAVAILABLE, "connection refused");
+            assertRefused(() -> hub.peerCalls.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofMillis(20), false),
                     Code.DEADLINE_EXCEEDED, "no connection to");
-            assertRefused(hub.api.connect(TestStates.NODE, "127.0.0.1", 9735, Duration.ofSeconds(1), false),
+            assertRefused(() -> hub.peerCalls.connect(TestStates.NODE, "127.0.0.1", 9735, Duration.ofSeconds(1), false),
                     Code.INVALID_ARGUMENT, "own id");
         }
     }
@@ -250,17 +256,17 @@ class OperatorCallsTest {
     @Test
     void aPeerIsPermanentThoughItIsAwayUntilItIsDisconnected() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
-            var failing = hub.api.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofSeconds(10), true);
+            var failing = hub.peerCalls.connect(TestStates.PEER, "127.0.0.1", 9735, Duration.ofSeconds(10), true);
             hub.peer.expectMessageClass(PeerCommand.Connect.class).replyTo()
                     .tell(new PeerCommand.Answer.Failure("connection refused"));
-            assertRefused(failing, Code.UNAVAILABLE, "connection refused; it is a permanent peer");
+            assertRefused(() -> failing, Code.UNAVAILABLE, "connection refused; it is a permanent peer");
             PermanentPeers permanent = new PermanentPeers(TestStates.NODE, hub.tables.permanentPeers());
             List<PeerAddress> listed = List.of(new PeerAddress(TestStates.NODE, "127.0.0.1", 1));
             assertThat(permanent.load(listed)).as("never the node itself").containsExactly(TestStates.PEER);
             assertThat(permanent.addresses(TestStates.PEER))
                     .containsExactly(new PeerCommand.Address("127.0.0.1", 9735));
 
-            var ended = hub.api.network().disconnect(TestStates.PEER);
+            var ended = hub.peerCalls.disconnect(TestStates.PEER);
             hub.peer.expectMessageClass(PeerCommand.Disconnect.class).replyTo()
                     .tell(new PeerCommand.Answer.Failure("it is not connected"));
             TestHub.get(ended);
@@ -274,9 +280,9 @@ class OperatorCallsTest {
     void aRouteOverOurOwnChannelSaysWhatArrivesAndWhen() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
             QueryRoutes query = new QueryRoutes(TestStates.PEER, 5_000_000, 40, 0, List.of(), Wishes.NONE);
-            assertRefused(hub.api.queryRoutes(query), Code.NOT_FOUND, "unable to find a path to destination");
+            assertRefused(() -> hub.routes.find(query), Code.NOT_FOUND, "unable to find a path to destination");
             hub.show(1, TestStates.normal(1));
-            var route = TestHub.get(hub.api.queryRoutes(query)).getFirst();
+            var route = TestHub.get(hub.routes.find(query)).getFirst();
             assertThat(route.hops()).containsExactly(new Hop(TestStates.id(1), TestStates.PEER,
                     TestStates.CAPACITY_SAT, 5_000_000, 0, FakeChain.HEIGHT + 40));
             assertThat(route.totalTimeLock()).isEqualTo(FakeChain.HEIGHT + 40);
@@ -294,16 +300,18 @@ class OperatorCallsTest {
     @Test
     void anInvoiceOfAnotherNetworkOrNoneIsRefused() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
-            assertRefused(hub.api.decodePayReq(DONATION), Code.INVALID_ARGUMENT, "for MAINNET");
-            assertRefused(hub.api.decodePayReq("lnbcrt1"), Code.INVALID_ARGUMENT, "not an invoice");
-            assertRefused(hub.api.lookupInvoice(TestStates.HASH), Code.NOT_FOUND, "no invoice");
+            assertRefused(() -> CompletableFuture.completedStage(hub.invoiceCalls.decode(DONATION)),
+                    Code.INVALID_ARGUMENT, "for MAINNET");
+            assertRefused(() -> CompletableFuture.completedStage(hub.invoiceCalls.decode("lnbcrt1")),
+                    Code.INVALID_ARGUMENT, "not an invoice");
+            assertRefused(() -> hub.invoiceCalls.lookup(TestStates.HASH), Code.NOT_FOUND, "no invoice");
         }
     }
 
     @Test
     void aMemoWithAControlCharacterIsRefused() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
-            assertRefused(hub.api.addInvoice(new NodeApi.AddInvoice(1_000, "tea\0", Optional.empty(),
+            assertRefused(() -> hub.invoiceCalls.add(new AddInvoice(1_000, "tea\0", Optional.empty(),
                     Optional.empty(), Duration.ofHours(1), OptionalInt.empty(), false, List.of(), Optional.empty())),
                     Code.INVALID_ARGUMENT, "the memo: character 4 is U+0000");
         }
@@ -312,14 +320,14 @@ class OperatorCallsTest {
     @Test
     void aPaymentBecomesACompleteOrder() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
-            hub.api.sendPayment(payment(TestStates.PEER, 1_000), new RecordedUpdates<>());
+            hub.paymentCalls.send(payment(TestStates.PEER, 1_000), new RecordedUpdates<>());
             PaymentApi.Order order = hub.payments.orders.getFirst();
             assertThat(order.maxCltvExpiryDelta()).isEqualTo(2_016);
             assertThat(order.timeoutMs()).isEqualTo(60_000);
             assertThat(order.toString()).doesNotContain(TestStates.PREIMAGE.toHex());
-            assertThatThrownBy(() -> hub.api.sendPayment(payment(TestStates.NODE, 1_000), new RecordedUpdates<>()))
+            assertThatThrownBy(() -> hub.paymentCalls.send(payment(TestStates.NODE, 1_000), new RecordedUpdates<>()))
                     .hasMessageContaining("self-payments not allowed");
-            assertThatThrownBy(() -> hub.api.sendPayment(payment(TestStates.PEER, 0), new RecordedUpdates<>()))
+            assertThatThrownBy(() -> hub.paymentCalls.send(payment(TestStates.PEER, 0), new RecordedUpdates<>()))
                     .hasMessageContaining("must be 1 to");
         }
     }
@@ -329,10 +337,10 @@ class OperatorCallsTest {
     void anInvoiceThatCannotBePaidSoIsRefusedForWhatIsWrong() throws Exception {
         long nowSeconds = Instant.now().getEpochSecond();
         try (TestHub hub = new TestHub(folder)) {
-            assertThatThrownBy(() -> hub.api.sendPayment(payment(donation(nowSeconds), 0), new RecordedUpdates<>()))
+            assertThatThrownBy(() -> hub.paymentCalls.send(payment(donation(nowSeconds), 0), new RecordedUpdates<>()))
                     .hasMessage("amount must be specified when paying a zero amount invoice");
             assertThat(hub.payments.orders).isEmpty();
-            hub.api.sendPayment(payment(donation(nowSeconds), 5), new RecordedUpdates<>());
+            hub.paymentCalls.send(payment(donation(nowSeconds), 5), new RecordedUpdates<>());
             assertThat(hub.payments.orders.getFirst().amountMsat()).isEqualTo(5);
         }
     }
@@ -342,18 +350,18 @@ class OperatorCallsTest {
     void whoeverPaysAnExpiredInvoiceIsToldOfItsPayment() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
             for (PaymentStatus status : List.of(PaymentStatus.IN_FLIGHT, PaymentStatus.SUCCEEDED)) {
-                RecordedUpdates<NodeApi.Payment> payer = new RecordedUpdates<>();
-                hub.api.sendPayment(payment(donation(1_000), 5), payer);
+                RecordedUpdates<Payment> payer = new RecordedUpdates<>();
+                hub.paymentCalls.send(payment(donation(1_000), 5), payer);
                 hub.payments.updates.next(payment(status));
                 payer.expect(payment(status));
             }
-            RecordedUpdates<NodeApi.Payment> after = new RecordedUpdates<>();
-            hub.api.sendPayment(payment(donation(1_000), 5), after);
+            RecordedUpdates<Payment> after = new RecordedUpdates<>();
+            hub.paymentCalls.send(payment(donation(1_000), 5), after);
             hub.payments.updates.next(payment(PaymentStatus.FAILED));
             hub.payments.updates.completed();
             after.expectRefused(Code.INVALID_ARGUMENT, "invoice expired. Valid until 1970-01-01T01:16:40Z");
-            RecordedUpdates<NodeApi.Payment> first = new RecordedUpdates<>();
-            hub.api.sendPayment(payment(donation(1_000), 5), first);
+            RecordedUpdates<Payment> first = new RecordedUpdates<>();
+            hub.paymentCalls.send(payment(donation(1_000), 5), first);
             hub.payments.updates.failed(Refusals.notFound("payment isn't initiated"));
             first.expectRefused(Code.INVALID_ARGUMENT, "invoice expired");
             assertThat(hub.payments.orders).isEmpty();
@@ -364,8 +372,8 @@ class OperatorCallsTest {
     @Test
     void aPaymentOfAnotherInvoiceWithThatHashIsNotShown() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
-            RecordedUpdates<NodeApi.Payment> payer = new RecordedUpdates<>();
-            hub.api.sendPayment(payment(donation(1_000), 5), payer);
+            RecordedUpdates<Payment> payer = new RecordedUpdates<>();
+            hub.paymentCalls.send(payment(donation(1_000), 5), payer);
             hub.payments.updates.next(payment(PaymentStatus.IN_FLIGHT, donation(2_000)));
             hub.payments.updates.next(payment(PaymentStatus.SUCCEEDED, donation(2_000)));
             hub.payments.updates.completed();
@@ -373,13 +381,13 @@ class OperatorCallsTest {
         }
     }
 
-    private static NodeApi.Payment payment(PaymentStatus status) {
+    private static Payment payment(PaymentStatus status) {
         return payment(status, donation(1_000));
     }
 
-    private static NodeApi.Payment payment(PaymentStatus status, String invoice) {
-        return new NodeApi.Payment(TestStates.HASH, Optional.empty(), Optional.of(invoice), 5, 0, status,
-                NodeApi.PaymentFailure.NONE, Instant.EPOCH, 1, List.of(), Optional.empty(), Map.of());
+    private static Payment payment(PaymentStatus status, String invoice) {
+        return new Payment(TestStates.HASH, Optional.empty(), Optional.of(invoice), 5, 0, status,
+                PaymentFailure.NONE, Instant.EPOCH, 1, List.of(), Optional.empty(), Map.of());
     }
 
     private static String donation(long atSeconds) {

@@ -13,11 +13,11 @@ import java.util.OptionalInt;
 import lnhub.actors.api.FundingApi;
 import lnhub.actors.api.FundingApi.Outside;
 import lnhub.actors.api.FundingApi.Step;
-import lnhub.actors.api.NodeApi.OpenChannel;
-import lnhub.actors.api.NodeApi.OpenUpdate;
-import lnhub.actors.api.NodeApi.PendingChannel;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Refused.Code;
+import lnhub.actors.api.OpenChannel;
+import lnhub.actors.api.OpenUpdate;
+import lnhub.actors.api.PendingChannel;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Refused.Code;
 import lnhub.actors.chain.Published;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
@@ -61,7 +61,7 @@ class OutsideFundingTest {
     @BeforeEach
     void start() throws Exception {
         hub = new TestHub(folder);
-        fundings = hub.api.fundings();
+        fundings = hub.fundingCalls;
         channel = hub.kit.createTestProbe(Command.class);
         hub.others.put(TestStates.ref(1), hub.kit.spawn(Behaviors.<ChannelCommand>receiveMessage(message -> {
             channel.ref().tell(((ChannelCommand.Tell) message).command());
@@ -187,7 +187,7 @@ class OutsideFundingTest {
     }
 
     private List<OutPoint> listed() throws Exception {
-        return TestHub.get(hub.api.pendingChannels()).stream().map(PendingChannel::channelPoint).toList();
+        return TestHub.get(hub.pendingChannels.pending()).stream().map(PendingChannel::channelPoint).toList();
     }
 
     @Test
@@ -233,7 +233,7 @@ class OutsideFundingTest {
     void aProgramCannotPublishItThroughTheNodeBeforeThePeerHasSigned() throws Exception {
         Psbt psbt = paying(OTHER_CHANNEL);
         show(new OutPoint(psbt.transaction().txid(), 0), false);
-        assertThatThrownBy(() -> TestHub.get(hub.api.transactions().publish(signed(psbt), ""))).cause()
+        assertThatThrownBy(() -> TestHub.get(hub.transactions.publish(signed(psbt), ""))).cause()
                 .isInstanceOf(Refused.class).hasMessageContaining("has not signed");
         assertThat(hub.chain.published).isEmpty();
     }
@@ -245,7 +245,7 @@ class OutsideFundingTest {
         ChannelState asked = show(new OutPoint(psbt.transaction().txid(), 0), false);
         hub.show(2, asked.apply(new Event.FundingAbandoned("the peer refused: never mind")));
         hub.awaitLogged(2, 2);
-        assertThatThrownBy(() -> TestHub.get(hub.api.transactions().publish(signed(psbt), ""))).cause()
+        assertThatThrownBy(() -> TestHub.get(hub.transactions.publish(signed(psbt), ""))).cause()
                 .isInstanceOf(Refused.class).hasMessageContaining("was given up");
         assertThat(hub.chain.published).isEmpty();
     }
@@ -255,7 +255,7 @@ class OutsideFundingTest {
     void norWhenTheDataOfThatChannelWasLostSince() throws Exception {
         Psbt psbt = paying(OTHER_CHANNEL);
         hub.show(2, show(new OutPoint(psbt.transaction().txid(), 0), false).apply(new Event.DataLost("restored")));
-        assertThatThrownBy(() -> TestHub.get(hub.api.transactions().publish(signed(psbt), ""))).cause()
+        assertThatThrownBy(() -> TestHub.get(hub.transactions.publish(signed(psbt), ""))).cause()
                 .isInstanceOf(Refused.class).hasMessageContaining("has not signed");
         assertThat(hub.chain.published).isEmpty();
     }
@@ -325,7 +325,7 @@ class OutsideFundingTest {
     }
 
     private void assertNotPublished(Bytes transaction) {
-        assertThatThrownBy(() -> TestHub.get(hub.api.transactions().publish(transaction, ""))).cause()
+        assertThatThrownBy(() -> TestHub.get(hub.transactions.publish(transaction, ""))).cause()
                 .isInstanceOf(Refused.class).hasMessageContaining("has not signed");
         assertThat(hub.chain.published).isEmpty();
     }
@@ -335,7 +335,7 @@ class OutsideFundingTest {
         begin(false);
         verify(paying(CHANNEL), true);
         show(new OutPoint(paying(CHANNEL).transaction().txid(), 0), true);
-        TestHub.get(hub.api.transactions().publish(signed(paying(CHANNEL)), ""));
+        TestHub.get(hub.transactions.publish(signed(paying(CHANNEL)), ""));
         assertThat(hub.chain.published).hasSize(1);
     }
 
@@ -343,7 +343,7 @@ class OutsideFundingTest {
     void aProgramPublishesItThroughTheNodeWhenThePeerHasSigned() throws Exception {
         Psbt psbt = paying(OTHER_CHANNEL);
         show(new OutPoint(psbt.transaction().txid(), 0), true);
-        TestHub.get(hub.api.transactions().publish(signed(psbt), ""));
+        TestHub.get(hub.transactions.publish(signed(psbt), ""));
         assertThat(hub.chain.published).hasSize(1);
     }
 

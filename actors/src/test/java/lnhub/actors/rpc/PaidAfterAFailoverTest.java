@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import lnhub.actors.api.NodeApi.Invoice;
-import lnhub.actors.api.NodeApi.InvoiceState;
+import lnhub.actors.api.Invoice;
+import lnhub.actors.api.InvoiceState;
 import lnhub.actors.invoice.InvoiceView;
 import lnhub.actors.invoice.ListedInvoice;
 import lnhub.actors.invoice.StoredInvoice;
@@ -23,7 +23,7 @@ class PaidAfterAFailoverTest extends HubFixture {
     @Test
     void whoHasNamedNoNumberIsToldOfIt() throws Exception {
         RecordedUpdates<Invoice> shop = new RecordedUpdates<>();
-        hub.api.news().invoices(0, 0, shop);
+        hub.invoiceCalls.invoices(0, 0, shop);
         paidAsTheFirst(1);
         assertThat(shop.next(Invoice.class).addIndex()).isEqualTo(1);
 

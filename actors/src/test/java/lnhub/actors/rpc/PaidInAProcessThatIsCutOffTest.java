@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.api.NodeApi.Invoice;
-import lnhub.actors.api.NodeApi.InvoiceState;
+import lnhub.actors.api.Invoice;
+import lnhub.actors.api.InvoiceState;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class PaidInAProcessThatIsCutOffTest extends HubFixture {
     void whoHasNamedNoNumberIsToldOfItAllTheSame() throws Exception {
         hub.payments.listed.add(paid(1));
         RecordedUpdates<Invoice> shop = new RecordedUpdates<>();
-        hub.api.news().invoices(0, 0, shop);
+        hub.invoiceCalls.invoices(0, 0, shop);
         hub.awaitWritten();
 
         hub.payments.listed.add(paid(2));

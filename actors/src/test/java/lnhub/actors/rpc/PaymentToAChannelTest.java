@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.api.FundingApi.Outside;
-import lnhub.actors.api.NodeApi.OpenChannel;
-import lnhub.actors.api.NodeApi.OpenUpdate;
-import lnhub.actors.api.NodeApi.SendCoins;
+import lnhub.actors.api.OpenChannel;
+import lnhub.actors.api.OpenUpdate;
+import lnhub.actors.api.SendCoins;
 import lnhub.actors.api.TransactionApi.SendMany;
 import lnhub.actors.api.TransactionApi.SendOutputs;
 import lnhub.actors.chain.Unspent;
@@ -64,9 +64,9 @@ class PaymentToAChannelTest {
     private CompletionStage<?> pay(Call call, Bytes script) {
         String address = "bcrt1" + script.toHex();
         return switch (call) {
-            case SEND_COINS -> hub.api.sendCoins(new SendCoins(address, PAID_SAT, false, RATE, "x", CoinChoice.ANY));
-            case SEND_MANY -> hub.api.transactions().sendMany(new SendMany(Map.of(address, PAID_SAT), RATE, 1, "x"));
-            case SEND_OUTPUTS -> hub.api.transactions().sendOutputs(
+            case SEND_COINS -> hub.walletCalls.send(new SendCoins(address, PAID_SAT, false, RATE, "x", CoinChoice.ANY));
+            case SEND_MANY -> hub.transactions.sendMany(new SendMany(Map.of(address, PAID_SAT), RATE, 1, "x"));
+            case SEND_OUTPUTS -> hub.transactions.sendOutputs(
                     new SendOutputs(List.of(new TransactionOutput(PAID_SAT, script)), RATE, 1));
         };
     }
@@ -90,7 +90,7 @@ class PaymentToAChannelTest {
     void theAddressThatAnOpeningAsksForIsNotPaid(Call call) throws Exception {
         RecordedUpdates<OpenUpdate> updates = new RecordedUpdates<>();
         hub.others.put(PARAMS.ref(), hub.kit.spawn(Behaviors.ignore()));
-        hub.api.fundings().openUnfunded(new OpenChannel(TestStates.PEER, PAID_SAT, 0, true, OptionalInt.empty(),
+        hub.fundingCalls.openUnfunded(new OpenChannel(TestStates.PEER, PAID_SAT, 0, true, OptionalInt.empty(),
                 OptionalInt.empty(), Optional.empty()), new Outside(TestStates.bytes32(80), Optional.empty(), true),
                 updates);
         hub.peer.expectMessageClass(PeerCommand.Query.class).replyTo().tell(new PeerCommand.Status(true,

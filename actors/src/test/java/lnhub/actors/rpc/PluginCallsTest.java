@@ -17,13 +17,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Decider;
 import lnhub.actors.api.PeerMessage;
-import lnhub.actors.api.PluginApi;
-import lnhub.actors.api.PluginApi.Decider;
-import lnhub.actors.api.PluginApi.Place;
+import lnhub.actors.api.Place;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.actors.forward.HoldingRelay;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.peer.TestConnection;
@@ -51,13 +50,13 @@ class PluginCallsTest {
     @TempDir
     private Path folder;
     private TestHub hub;
-    private PluginApi plugins;
+    private InterceptorCalls plugins;
     private final RecordedUpdates<HeldForward> forwards = new RecordedUpdates<>();
 
     @BeforeEach
     void start() throws Exception {
         hub = new TestHub(folder);
-        plugins = hub.api.plugins();
+        plugins = hub.interceptor;
     }
 
     @AfterEach
@@ -87,7 +86,7 @@ class PluginCallsTest {
         restart();
         assertThat(hub.feeds.held().isWanted()).isFalse();
         assertThat(hub.feeds.held().wasWantedWithin(HoldingRelay.BACK_WITHIN)).isTrue();
-        hub.api.plugins().decideForwards(new RecordedUpdates<>()).leave();
+        hub.interceptor.decideForwards(new RecordedUpdates<>()).leave();
         // That is written behind its coming, and not by a node that has stopped meanwhile.
         awaitNoted(false);
         restart();
@@ -100,7 +99,7 @@ class PluginCallsTest {
     void aProgramThatIsAwayForAMomentIsWaitedForAfterTheNextStart() throws Exception {
         plugins.decideForwards(forwards).cancel();
         hub.awaitWritten();
-        ((PluginCalls) plugins).forgetAbsent();
+        plugins.forgetAbsent();
         restart();
         assertThat(hub.feeds.held().wasWantedWithin(HoldingRelay.BACK_WITHIN)).isTrue();
     }
@@ -357,20 +356,22 @@ class PluginCallsTest {
         hub.know(TestStates.PEER, Optional.of(TestConnection.of(TestStates.PEER, 1, true, 0)));
         hub.know(TestStates.key(9), Optional.empty());
         PeerMessage message = new PeerMessage(TestStates.PEER, 42_069, Bytes.fromHex("beef"));
-        TestHub.get(plugins.send(message));
+        TestHub.get(hub.peerCalls.send(message));
         assertThat(said.poll(60, TimeUnit.SECONDS)).isEqualTo(message);
-        assertThatThrownBy(() -> TestHub.get(plugins.send(new PeerMessage(TestStates.key(9), 42_069, Bytes.EMPTY))))
+        assertThatThrownBy(() -> TestHub.get(hub.peerCalls.send(new PeerMessage(TestStates.key(9), 42_069,
+                Bytes.EMPTY))))
                 .hasMessageContaining("peer is not connected");
-        assertThatThrownBy(() -> plugins.send(new PeerMessage(TestStates.PEER, 18, Bytes.EMPTY)))
+        assertThatThrownBy(() -> hub.peerCalls.send(new PeerMessage(TestStates.PEER, 18, Bytes.EMPTY)))
                 .hasMessage("type must be 32768 to 65535, got 18");
-        assertThatThrownBy(() -> plugins.send(new PeerMessage(TestStates.PEER, 42_069, Bytes.wrap(new byte[65_534]))))
+        assertThatThrownBy(() -> hub.peerCalls.send(new PeerMessage(TestStates.PEER, 42_069,
+                Bytes.wrap(new byte[65_534]))))
                 .hasMessageContaining("must be 0 to 65533");
     }
 
     @Test
     void whatPeersSayIsTold() throws Exception {
         RecordedUpdates<PeerMessage> heard = new RecordedUpdates<>();
-        Subscription listening = plugins.messages(heard);
+        Subscription listening = hub.peerCalls.messages(heard);
         PeerMessage message = new PeerMessage(TestStates.PEER, 32_768, Bytes.EMPTY);
         hub.feeds.heard().tell(message);
         heard.expect(message);
@@ -382,7 +383,7 @@ class PluginCallsTest {
     void aliasesAreThoseThatPeersWereGivenForChannelsThatAreNotPublic() {
         hub.show(1, TestStates.notPublic(1));
         hub.show(2, TestStates.normal(2));
-        assertThat(plugins.aliases()).singleElement()
+        assertThat(hub.channelQueries.aliases()).singleElement()
                 .satisfies(alias -> assertThat(alias.channel()).isEqualTo(TestStates.id(1)))
                 .satisfies(alias -> assertThat(alias.alias().blockHeight()).isGreaterThan(4_000_000));
     }

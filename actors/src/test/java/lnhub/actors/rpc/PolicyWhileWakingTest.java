@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import lnhub.actors.api.NodeApi.PolicyFailure;
-import lnhub.actors.api.NodeApi.PolicyUpdate;
+import lnhub.actors.api.PolicyFailure;
+import lnhub.actors.api.PolicyUpdate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,7 +34,7 @@ class PolicyWhileWakingTest {
     }
 
     private static CompletionStage<List<PolicyFailure>> update(TestHub hub) {
-        return hub.api.updatePolicy(Optional.empty(), new PolicyUpdate(7, 8, 40, Optional.empty(), Optional.empty(),
+        return hub.policies.update(Optional.empty(), new PolicyUpdate(7, 8, 40, Optional.empty(), Optional.empty(),
                 Optional.empty()));
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.function.Consumer;
-import lnhub.actors.api.PluginApi.Decider;
-import lnhub.actors.api.PluginApi.Place;
+import lnhub.actors.api.Decider;
+import lnhub.actors.api.Place;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
@@ -60,7 +60,7 @@ class PreimageOfAProgramThatHasGoneTest extends HubFixture {
         hub.awaitLogged(1, hub.nanos.get());
         hub.channels.left(TestStates.ref(1));
 
-        Decider next = hub.api.plugins().decideForwards(new RecordedUpdates<>());
+        Decider next = hub.interceptor.decideForwards(new RecordedUpdates<>());
         next.settle(new Place(TestStates.id(1), 0), TestStates.PREIMAGE);
         next.leave();
 
@@ -69,7 +69,7 @@ class PreimageOfAProgramThatHasGoneTest extends HubFixture {
 
     private Decider givesOneThatIsLost() throws Exception {
         RecordedUpdates<HeldForward> forwards = new RecordedUpdates<>();
-        Decider decider = hub.api.plugins().decideForwards(forwards);
+        Decider decider = hub.interceptor.decideForwards(forwards);
         HeldForward question = PluginCallsTest.held(0);
         hub.feeds.held().tell(question);
         forwards.expect(question);

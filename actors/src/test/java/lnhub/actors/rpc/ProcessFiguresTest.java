@@ -46,7 +46,7 @@ class ProcessFiguresTest extends HubFixture {
     private static final Duration LOOKED_WITHIN = Duration.ofMillis(25);
 
     private Figures figures() {
-        return hub.api.figures().now();
+        return hub.figures.now();
     }
 
     private ChannelFigures channel(int n) {
@@ -134,7 +134,7 @@ class ProcessFiguresTest extends HubFixture {
         hub.show(5, TestStates.normal(5).apply(TestStates.spent(TestStates.spender(5), 599,
                 new FundingSpend.Unknown("none that we know"))));
         assertThat(figures().states().values()).containsExactly(1, 1, 1, 1, 1);
-        assertThat(TestHub.get(hub.api.figures().claims())).as("none of its outputs is ours").isEmpty();
+        assertThat(TestHub.get(hub.figures.claims())).as("none of its outputs is ours").isEmpty();
         assertThat(figures().chain().height()).isEqualTo(FakeChain.HEIGHT);
         assertThat(figures().chain().block()).isEqualTo(TestHub.NOW);
     }

@@ -11,13 +11,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Refused.Code;
 import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.PsbtApi.Fund;
 import lnhub.actors.api.PsbtApi.Funded;
 import lnhub.actors.api.PsbtApi.LeasedCoin;
 import lnhub.actors.api.PsbtApi.Template;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Refused.Code;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.funding.PsbtTemplate;
@@ -50,7 +50,7 @@ class PsbtCallsTest {
     @BeforeEach
     void start() throws Exception {
         hub = new TestHub(folder);
-        psbts = hub.api.psbts();
+        psbts = hub.psbts;
         hub.wallet.coins = List.of(coin(1, 60_000, false), coin(2, 100_000, false), coin(3, 30_000, true));
         hub.wallet.confirmedSat = 160_000;
     }

@@ -5,8 +5,8 @@ import static lnhub.actors.rpc.PluginCallsTest.held;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
-import lnhub.actors.api.PluginApi.Decider;
-import lnhub.actors.api.PluginApi.Place;
+import lnhub.actors.api.Decider;
+import lnhub.actors.api.Place;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.onion.FailureMessage;
@@ -50,7 +50,7 @@ class QuestionThatCrossedItsAnswerTest {
     }
 
     private void expectNoQuestionAfter(Consumer<Decider> answer) throws Exception {
-        Decider decider = hub.api.plugins().decideForwards(forwards);
+        Decider decider = hub.interceptor.decideForwards(forwards);
         hub.feeds.held().tell(held(0));
         forwards.expect(held(0));
         answer.accept(decider);

@@ -30,7 +30,7 @@ class RaisingWithoutAListTest {
             hub.chain.mempool.put(CHANGE.txid(), new Unmined(cheap, cheap));
             RaiseFee raise = new RaiseFee(CHANGE, OptionalInt.of(5_000), OptionalInt.empty(), OptionalLong.empty());
 
-            assertThatThrownBy(() -> TestHub.get(hub.api.transactions().raiseFee(raise))).cause()
+            assertThatThrownBy(() -> TestHub.get(hub.transactions.raiseFee(raise))).cause()
                     .hasMessageContaining("never bitcoin-cli bumpfee");
         } finally {
             hub.close();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Updates;
 
 /** What a stream said, in order. Its end is {@link #END} or the failure. */
 public final class RecordedUpdates<T> implements Updates<T> {

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.NodeApi.OpenChannel;
-import lnhub.actors.api.NodeApi.OpenUpdate;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.SendCoins;
+import lnhub.actors.api.OpenChannel;
+import lnhub.actors.api.OpenUpdate;
 import lnhub.actors.api.OpeningApi.Wishes;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.SendCoins;
 import lnhub.actors.api.TransactionApi.SendMany;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
@@ -41,19 +41,19 @@ class ReserveWhileWakingTest extends HubFixture {
     }
 
     private CompletionStage<?> sendMany(long sat) {
-        return hub.api.transactions().sendMany(
+        return hub.transactions.sendMany(
                 new SendMany(Map.of(PAYEE, sat), OptionalInt.of(TestStates.FEERATE), 1, ""));
     }
 
     @Test
     void nothingIsSpentBeforeAllChannelsAreCounted() throws Exception {
         RecordedUpdates<OpenUpdate> opening = new RecordedUpdates<>();
-        hub.api.openings().open(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.empty(),
+        hub.openings.open(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.empty(),
                 OptionalInt.empty(), Optional.empty()), Wishes.NONE, opening);
         hub.peer.expectMessageClass(PeerCommand.Query.class).replyTo().tell(new PeerCommand.Status(true,
                 Optional.empty(), false, Optional.of(Features.of(Features.ANCHORS)), 0, 0));
         List<CompletionStage<?>> orders = List.of(sendMany(90_000),
-                hub.api.sendCoins(new SendCoins(PAYEE, 0, true, OptionalInt.empty(), "", CoinChoice.ANY)));
+                hub.walletCalls.send(new SendCoins(PAYEE, 0, true, OptionalInt.empty(), "", CoinChoice.ANY)));
         assertThat(orders).allSatisfy(order -> assertThatThrownBy(() -> TestHub.get(order)).cause()
                 .isInstanceOf(Refused.class).hasMessageContaining("still waking up"));
         assertThat(hub.wallet.paid).isEmpty();

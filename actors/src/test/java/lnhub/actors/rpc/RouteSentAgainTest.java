@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import lnhub.actors.api.NodeApi.Payment;
-import lnhub.actors.api.NodeApi.PaymentFailure;
-import lnhub.actors.api.NodeApi.PaymentStatus;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Payment;
+import lnhub.actors.api.PaymentFailure;
+import lnhub.actors.api.PaymentStatus;
+import lnhub.actors.api.Refused;
 import lnhub.actors.api.RoutingApi.GivenRoute;
 import lnhub.actors.api.RoutingApi.RoutedHtlc;
+import lnhub.actors.api.Updates;
 import lnhub.actors.services.Refusals;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,7 +82,7 @@ class RouteSentAgainTest {
         GivenRoute route = new GivenRoute(TestStates.HASH, Optional.empty(),
                 List.of(new RoutedHtlc(TestStates.PEER, TestStates.id(1), AMOUNT, expiry)), Map.of());
         CompletionStage<Payment> sent = CompletableFuture.completedFuture(route)
-                .thenCompose(hub.api.routing()::sendOver);
+                .thenCompose(hub.routing::sendOver);
         Optional.ofNullable(hub.payments.updates).ifPresent(first);
         return sent;
     }

@@ -11,15 +11,16 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.NodeApi.Hop;
-import lnhub.actors.api.NodeApi.Payment;
-import lnhub.actors.api.NodeApi.PaymentFailure;
-import lnhub.actors.api.NodeApi.PaymentStatus;
-import lnhub.actors.api.NodeApi.PolicyUpdate;
-import lnhub.actors.api.NodeApi.QueryRoutes;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Route;
-import lnhub.actors.api.NodeNews.GraphChange;
+import java.util.function.Supplier;
+import lnhub.actors.api.GraphChange;
+import lnhub.actors.api.Hop;
+import lnhub.actors.api.Payment;
+import lnhub.actors.api.PaymentFailure;
+import lnhub.actors.api.PaymentStatus;
+import lnhub.actors.api.PolicyUpdate;
+import lnhub.actors.api.QueryRoutes;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Route;
 import lnhub.actors.api.RoutingApi.BuildRoute;
 import lnhub.actors.api.RoutingApi.GivenRoute;
 import lnhub.actors.api.RoutingApi.OneWay;
@@ -99,7 +100,7 @@ class RoutingCallsTest {
     }
 
     private CompletionStage<List<Route>> find(PublicKey to, Wishes wishes) {
-        return hub.api.queryRoutes(new QueryRoutes(to, AMOUNT, DELTA, 10_000, List.of(), wishes));
+        return hub.routes.find(new QueryRoutes(to, AMOUNT, DELTA, 10_000, List.of(), wishes));
     }
 
     private List<ShortChannelId> way(PublicKey to, Wishes wishes) throws Exception {
@@ -111,8 +112,9 @@ class RoutingCallsTest {
                 OptionalInt.empty());
     }
 
-    private static void assertRefused(CompletionStage<?> stage, Refused.Code code, String text) {
-        assertThatThrownBy(() -> TestHub.get(stage)).cause().isInstanceOfSatisfying(Refused.class, refused -> {
+    private static void assertRefused(Supplier<CompletionStage<?>> call, Refused.Code code, String text) {
+        assertThatThrownBy(() -> TestHub.get(TestHub.asked(call))).cause().isInstanceOfSatisfying(Refused.class,
+                refused -> {
             assertThat(refused.code()).isEqualTo(code);
             assertThat(refused).hasMessageContaining(text);
         });
@@ -131,9 +133,10 @@ class RoutingCallsTest {
                 .isEqualTo(detour);
         assertThat(way(SHOP, wishes(Set.of(), Set.of(), Set.of(new OneWay(TO_SHOP, !fromSecond)), null)))
                 .as("the other way").isEqualTo(direct);
-        assertRefused(find(SHOP, wishes(Set.of(DETOUR), Set.of(new Pair(TestStates.PEER, SHOP)), Set.of(), null)),
+        assertRefused(() -> find(SHOP, wishes(Set.of(DETOUR), Set.of(new Pair(TestStates.PEER, SHOP)), Set.of(), null)),
                 Refused.Code.NOT_FOUND, "unable to find a path to destination");
-        assertRefused(find(SHOP, wishes(Set.of(), Set.of(new Pair(TestStates.NODE, TestStates.PEER)), Set.of(), null)),
+        assertRefused(() -> find(SHOP, wishes(Set.of(), Set.of(new Pair(TestStates.NODE, TestStates.PEER)), Set.of(),
+                null)),
                 Refused.Code.NOT_FOUND, "unable to find a path to destination");
     }
 
@@ -145,8 +148,8 @@ class RoutingCallsTest {
     void aRouteLocksMoneyForNoLongerThanAllowed() throws Exception {
         assertThat(TestHub.get(find(SHOP, within(2 * DELTA))).getFirst().totalTimeLock())
                 .isEqualTo(FakeChain.HEIGHT + 2 * DELTA);
-        assertRefused(find(SHOP, within(2 * DELTA - 1)), Refused.Code.NOT_FOUND, "unable to find a path");
-        assertRefused(find(SHOP, within(DELTA - 1)), Refused.Code.INVALID_ARGUMENT, "at least the final");
+        assertRefused(() -> find(SHOP, within(2 * DELTA - 1)), Refused.Code.NOT_FOUND, "unable to find a path");
+        assertRefused(() -> find(SHOP, within(DELTA - 1)), Refused.Code.INVALID_ARGUMENT, "at least the final");
     }
 
     /** What operators call rebalancing. */
@@ -154,11 +157,11 @@ class RoutingCallsTest {
     void aRouteLeadsBackToUs() throws Exception {
         assertThat(way(TestStates.NODE, wishes(Set.of(), Set.of(), Set.of(), TestStates.PEER)))
                 .containsExactly(TestStates.id(1), TestStates.id(2));
-        assertRefused(find(TestStates.NODE, Wishes.NONE), Refused.Code.INVALID_ARGUMENT, "last_hop_pubkey");
+        assertRefused(() -> find(TestStates.NODE, Wishes.NONE), Refused.Code.INVALID_ARGUMENT, "last_hop_pubkey");
     }
 
     private CompletionStage<Route> build(PublicKey... nodes) {
-        return hub.api.routing().build(new BuildRoute(AMOUNT, DELTA, Optional.of(TestStates.id(2)), List.of(nodes)));
+        return hub.routing.build(new BuildRoute(AMOUNT, DELTA, Optional.of(TestStates.id(2)), List.of(nodes)));
     }
 
     @Test
@@ -172,8 +175,8 @@ class RoutingCallsTest {
         assertThat(route.totalAmountMsat()).isEqualTo(AMOUNT + 600);
         assertThat(route.totalTimeLock()).isEqualTo(end + 2 * DELTA);
         assertThat(TestHub.get(build(TestStates.PEER, TestStates.NODE)).totalFeesMsat()).isEqualTo(300);
-        assertRefused(build(DETOUR, SHOP), Refused.Code.NOT_FOUND, "no channel of ours to " + DETOUR);
-        assertRefused(build(TestStates.PEER, TestStates.key(9)), Refused.Code.NOT_FOUND, "no public channel");
+        assertRefused(() -> build(DETOUR, SHOP), Refused.Code.NOT_FOUND, "no channel of ours to " + DETOUR);
+        assertRefused(() -> build(TestStates.PEER, TestStates.key(9)), Refused.Code.NOT_FOUND, "no public channel");
     }
 
     private static Payment payment(PaymentStatus status) {
@@ -186,7 +189,7 @@ class RoutingCallsTest {
         List<RoutedHtlc> htlcs = List.of(
                 new RoutedHtlc(TestStates.PEER, TestStates.id(1), AMOUNT + 1_000, FakeChain.HEIGHT + 80),
                 new RoutedHtlc(SHOP, TO_SHOP, AMOUNT, FakeChain.HEIGHT + 40));
-        CompletionStage<Payment> sent = hub.api.routing().sendOver(
+        CompletionStage<Payment> sent = hub.routing.sendOver(
                 new GivenRoute(TestStates.HASH, Optional.of(TestStates.PREIMAGE), htlcs, RECORDS));
         assertThat(hub.payments.routes).containsExactly(htlcs);
         PaymentApi.Order order = hub.payments.orders.getFirst();
@@ -197,12 +200,12 @@ class RoutingCallsTest {
         assertThat(sent.toCompletableFuture()).isNotDone();
         hub.payments.updates.next(payment(PaymentStatus.FAILED));
         hub.payments.updates.completed();
-        assertRefused(sent, Refused.Code.FAILED_PRECONDITION, "failed before it began");
-        CompletionStage<Payment> astray = hub.api.routing().sendOver(new GivenRoute(TestStates.HASH, Optional.empty(),
+        assertRefused(() -> sent, Refused.Code.FAILED_PRECONDITION, "failed before it began");
+        CompletionStage<Payment> astray = hub.routing.sendOver(new GivenRoute(TestStates.HASH, Optional.empty(),
                 List.of(new RoutedHtlc(SHOP, TO_SHOP, AMOUNT, FakeChain.HEIGHT + 40)), Map.of()));
         hub.payments.updates.next(payment(PaymentStatus.FAILED));
-        assertRefused(astray, Refused.Code.FAILED_PRECONDITION, "cannot be used now");
-        assertThatThrownBy(() -> hub.api.routing().sendOver(new GivenRoute(TestStates.HASH, Optional.empty(), htlcs,
+        assertRefused(() -> astray, Refused.Code.FAILED_PRECONDITION, "cannot be used now");
+        assertThatThrownBy(() -> hub.routing.sendOver(new GivenRoute(TestStates.HASH, Optional.empty(), htlcs,
                 Map.of(8L, Bytes.EMPTY)))).hasMessageContaining("types of custom records begin with 65536");
     }
 
@@ -210,7 +213,7 @@ class RoutingCallsTest {
     @Test
     void howTheGraphChangesIsTold() throws Exception {
         RecordedUpdates<GraphChange> changes = new RecordedUpdates<>();
-        hub.api.news().graph(changes);
+        hub.graphQueries.changes(changes);
         hub.graph.set(hub.graph.get().with(channel(TO_DETOUR, TestStates.PEER, DETOUR, 700)));
         GraphChange dearer = changes.next(GraphChange.class);
         assertThat(dearer.policies()).hasSize(2).allSatisfy(changed ->
@@ -224,12 +227,12 @@ class RoutingCallsTest {
 
     @Test
     void theNetworkIsToldNotToUseAChannel() throws Exception {
-        assertThat(hub.orderOf(hub.api.routing().announce(TestStates.funding(1), true, false)))
+        assertThat(hub.orderOf(hub.policies.announce(TestStates.funding(1), true, false)))
                 .isEqualTo(new ChannelCommand.Announce(true));
-        assertRefused(hub.api.routing().announce(TestStates.funding(3), true, false), Refused.Code.NOT_FOUND,
+        assertRefused(() -> hub.policies.announce(TestStates.funding(3), true, false), Refused.Code.NOT_FOUND,
                 "no open channel");
         hub.show(1, TestStates.normal(1), false);
-        assertRefused(hub.api.routing().announce(TestStates.funding(1), false, true),
+        assertRefused(() -> hub.policies.announce(TestStates.funding(1), false, true),
                 Refused.Code.FAILED_PRECONDITION, "not active");
     }
 
@@ -239,7 +242,7 @@ class RoutingCallsTest {
     void theAnswerToANewPolicyWaitsForTheGraphButNotForEver() throws Exception {
         long began = System.nanoTime();
 
-        assertThat(TestHub.get(hub.api.updatePolicy(Optional.of(TestStates.funding(1)),
+        assertThat(TestHub.get(hub.policies.update(Optional.of(TestStates.funding(1)),
                 new PolicyUpdate(7, 8, DELTA, Optional.empty(), Optional.empty(), Optional.empty())))).isEmpty();
 
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofSeconds(3));
@@ -259,7 +262,7 @@ class RoutingCallsTest {
 
         assertThat(TestHub.get(find(SHOP, wishes(Set.of(), Set.of(), Set.of(), null))).getFirst().totalFeesMsat())
                 .isEqualTo(feeMsat);
-        assertThat(TestHub.get(hub.api.routing().build(new BuildRoute(AMOUNT, DELTA, Optional.of(TestStates.id(1)),
+        assertThat(TestHub.get(hub.routing.build(new BuildRoute(AMOUNT, DELTA, Optional.of(TestStates.id(1)),
                 List.of(TestStates.PEER, DETOUR, SHOP)))).totalFeesMsat()).isEqualTo(feeMsat);
     }
 

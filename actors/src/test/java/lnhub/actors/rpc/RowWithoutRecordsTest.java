@@ -49,7 +49,7 @@ class RowWithoutRecordsTest {
         lookForMissing();
 
         hub.woken.awaitAssert(SOON, () -> {
-            assertThatCode(() -> TestHub.get(hub.api.channels())).doesNotThrowAnyException();
+            assertThatCode(() -> TestHub.get(hub.channelQueries.open())).doesNotThrowAnyException();
             return null;
         });
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.protocol.channel.ChannelState;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ class SignatureThatIsCommittedLateTest extends HubFixture {
         hub.channels.left(TestStates.ref(1));
         ChannelState readAgain = hub.show(1, TestStates.awaitingSignature(1), false);
 
-        CompletionStage<?> listed = hub.api.pendingChannels();
+        CompletionStage<?> listed = hub.pendingChannels.pending();
         hub.channel.expectMessageClass(ChannelCommand.Query.class).replyTo()
                 .tell(new ChannelCommand.Snapshot(readAgain, false));
 

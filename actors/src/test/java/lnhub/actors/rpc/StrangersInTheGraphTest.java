@@ -33,7 +33,7 @@ class StrangersInTheGraphTest extends HubFixture {
         hub.graph.set(Graph.EMPTY.with(crumb).with(new Node.Announced(new NodeAnnouncement(SIGNED, Features.EMPTY, 1,
                 STRANGER, Bytes.fromHex("000000"), Bytes32.ZEROES, addresses, Bytes.EMPTY), UpdateBudget.full(1, 0))));
 
-        int shown = TestHub.get(hub.api.describeGraph()).nodes().stream().mapToInt(node -> node.addresses().size())
+        int shown = TestHub.get(hub.graphQueries.describe()).nodes().stream().mapToInt(node -> node.addresses().size())
                 .sum();
 
         assertThat(shown).isBetween(1, 16);

@@ -6,12 +6,12 @@ import akka.actor.typed.ActorRef;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.NodeApi.CloseChannel;
-import lnhub.actors.api.NodeApi.CloseUpdate;
-import lnhub.actors.api.NodeApi.OpenChannel;
-import lnhub.actors.api.NodeApi.OpenUpdate;
-import lnhub.actors.api.NodeApi.Refused.Code;
-import lnhub.actors.api.NodeApi.Subscription;
+import lnhub.actors.api.CloseChannel;
+import lnhub.actors.api.CloseUpdate;
+import lnhub.actors.api.OpenChannel;
+import lnhub.actors.api.OpenUpdate;
+import lnhub.actors.api.Refused.Code;
+import lnhub.actors.api.Subscription;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.ChannelState;
@@ -49,7 +49,7 @@ class StreamsTest extends HubFixture {
     }
 
     private ActorRef<Outcome> begin() {
-        hub.api.openChannel(open(1_000_000, 5_000), opening);
+        hub.openings.open(open(1_000_000, 5_000), opening);
         answerStatus(true);
         PeerCommand.Open open = hub.peer.expectMessageClass(PeerCommand.Open.class);
         assertThat(open.fundingSat()).isEqualTo(1_000_000);
@@ -75,7 +75,7 @@ class StreamsTest extends HubFixture {
 
     @Test
     void theFeeRateThatWasChosenReachesThePeer() {
-        hub.api.openChannel(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.of(253),
+        hub.openings.open(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.of(253),
                 OptionalInt.empty(), Optional.empty()), opening);
         answerStatus(true);
         assertThat(hub.peer.expectMessageClass(PeerCommand.Open.class).feeratePerKw()).hasValue(253);
@@ -107,7 +107,7 @@ class StreamsTest extends HubFixture {
 
     @Test
     void aPeerMustBeConnectedFirst() throws Exception {
-        hub.api.openChannel(open(1_000_000, 0), opening);
+        hub.openings.open(open(1_000_000, 0), opening);
         answerStatus(false);
         opening.expectRefused(Code.FAILED_PRECONDITION, "peer " + TestStates.PEER + " is not online");
     }
@@ -115,26 +115,26 @@ class StreamsTest extends HubFixture {
     @Tag("proof")
     @Test
     void anOpeningWhoseFirstQuestionIsLostInAMoveMayBeRepeated() throws Exception {
-        hub.api.openChannel(open(1_000_000, 0), opening);
+        hub.openings.open(open(1_000_000, 0), opening);
         hub.peer.expectMessageClass(PeerCommand.Query.class);
         opening.expectRefused(Code.UNAVAILABLE, "nothing was opened");
     }
 
     @Test
     void argumentsAreRefusedWithWhatIsAllowed() throws Exception {
-        hub.api.openChannel(open(19_999, 0), opening);
+        hub.openings.open(open(19_999, 0), opening);
         opening.expectRefused(Code.INVALID_ARGUMENT, "must be 20000 to 1000000000, got 19999");
-        hub.api.openChannel(open(20_000, 20_000_001), opening);
+        hub.openings.open(open(20_000, 20_000_001), opening);
         opening.expectRefused(Code.INVALID_ARGUMENT, "must be 0 to 20000000, got 20000001");
-        hub.api.openChannel(new OpenChannel(TestStates.NODE, 20_000, 0, true, OptionalInt.empty(), OptionalInt.empty(),
+        hub.openings.open(new OpenChannel(TestStates.NODE, 20_000, 0, true, OptionalInt.empty(), OptionalInt.empty(),
                 Optional.empty()), opening);
         opening.expectRefused(Code.INVALID_ARGUMENT, "with itself");
         for (int feeratePerKw : List.of(249, 150_001)) {
-            hub.api.openChannel(new OpenChannel(TestStates.PEER, 20_000, 0, true, OptionalInt.of(feeratePerKw),
+            hub.openings.open(new OpenChannel(TestStates.PEER, 20_000, 0, true, OptionalInt.of(feeratePerKw),
                     OptionalInt.empty(), Optional.empty()), opening);
             opening.expectRefused(Code.INVALID_ARGUMENT, "must be 1 to 600 sat per virtual byte");
         }
-        hub.api.openChannel(new OpenChannel(TestStates.PEER, 20_000, 0, true, OptionalInt.empty(),
+        hub.openings.open(new OpenChannel(TestStates.PEER, 20_000, 0, true, OptionalInt.empty(),
                 OptionalInt.empty(), Optional.of("tb1q")), opening);
         opening.expectRefused(Code.INVALID_ARGUMENT, "close address: \"tb1q\" is no regtest address");
         hub.peer.expectNoMessage();
@@ -142,7 +142,7 @@ class StreamsTest extends HubFixture {
 
     @Test
     void aNodeThatStopsSaysSoAndACancelledStreamNothing() throws Exception {
-        Subscription cancelled = hub.api.openChannel(open(1_000_000, 0), new RecordedUpdates<>());
+        Subscription cancelled = hub.openings.open(open(1_000_000, 0), new RecordedUpdates<>());
         answerStatus(true);
         hub.peer.expectMessageClass(PeerCommand.Open.class);
         cancelled.cancel();
@@ -168,21 +168,21 @@ class StreamsTest extends HubFixture {
     @Test
     void aFeeRateIsTakenByAClosingThatBeginsAndByNoOther() throws Exception {
         ChannelState state = hub.show(1, TestStates.normal(1));
-        hub.api.closeChannel(closeAt(1, false, 300), closing);
+        hub.closeCalls.close(closeAt(1, false, 300), closing);
         assertThat(hub.channel.expectMessageClass(ChannelCommand.Ask.class).command())
                 .isEqualTo(new Command.Close(OptionalInt.of(300)));
         hub.show(1, state.apply(new Event.ShutdownDecided(TestStates.CLOSE_SCRIPT)));
         RecordedUpdates<CloseUpdate> late = new RecordedUpdates<>();
-        hub.api.closeChannel(closeAt(1, false, 300), late);
+        hub.closeCalls.close(closeAt(1, false, 300), late);
         late.expectRefused(Code.FAILED_PRECONDITION, "is being closed already");
     }
 
     @Test
     void aLimitReachesAClosingThatHasBegunUnlessNoMempoolTakesIt() throws Exception {
         hub.show(1, TestStates.normal(1).apply(new Event.ShutdownDecided(TestStates.CLOSE_SCRIPT)));
-        hub.api.closeChannel(closeWithin(100), closing);
+        hub.closeCalls.close(closeWithin(100), closing);
         closing.expectRefused(Code.INVALID_ARGUMENT, "the mempool takes nothing below");
-        hub.api.closeChannel(closeWithin(5_000), closing);
+        hub.closeCalls.close(closeWithin(5_000), closing);
         assertThat(hub.channel.expectMessageClass(ChannelCommand.Ask.class).command())
                 .isEqualTo(new Command.Close(OptionalInt.empty(), OptionalInt.of(5_000)));
     }
@@ -212,7 +212,7 @@ class StreamsTest extends HubFixture {
         Bytes raw = transaction(1, 0, 0xFFFFFFFFL);
         Bytes32 txid = ChainTransaction.parse(raw).txid();
         ChannelState state = hub.show(1, TestStates.normal(1));
-        hub.api.closeChannel(close(1, false), closing);
+        hub.closeCalls.close(close(1, false), closing);
         ChannelCommand.Ask ask = hub.channel.expectMessageClass(ChannelCommand.Ask.class);
         assertThat(ask.command()).isEqualTo(new Command.Close());
         state = hub.show(1, state.apply(new Event.ShutdownDecided(TestStates.CLOSE_SCRIPT))
@@ -228,7 +228,7 @@ class StreamsTest extends HubFixture {
                 new FundingSpend.MutualClose())));
         hub.show(1, state.apply(new Event.ChannelClosed(FakeChain.HEIGHT)));
         closing.expect(new CloseUpdate.Closed(txid), RecordedUpdates.END);
-        assertThat(TestHub.get(hub.api.closedChannels())).singleElement().satisfies(closed -> {
+        assertThat(TestHub.get(hub.pendingChannels.closed())).singleElement().satisfies(closed -> {
             assertThat(closed.closeHeight()).isEqualTo(597);
             assertThat(closed.settledSat()).isEqualTo(1_000);
             assertThat(closed.shortChannelId()).contains(TestStates.id(1));
@@ -239,7 +239,7 @@ class StreamsTest extends HubFixture {
     void anImportIsTrustedBeforeItIsClosedByForce() throws Exception {
         Live open = (Live) TestStates.normal(1);
         hub.show(1, ChannelState.NEW.apply(new Event.Imported(open.funded().commitments(), Optional.empty(), 0)));
-        hub.api.closeChannel(close(1, true).trustingImport(), closing);
+        hub.closeCalls.close(close(1, true).trustingImport(), closing);
 
         assertThat(hub.channel.expectMessageClass(ChannelCommand.Tell.class).command())
                 .isInstanceOf(Command.TrustImport.class);
@@ -251,7 +251,7 @@ class StreamsTest extends HubFixture {
     void closingByForceTellsOfOurCommitmentOnceTheChainHasIt() throws Exception {
         Bytes raw = transaction(1, 0x20000000L, 0x80000000L);
         ChannelState state = hub.show(1, TestStates.normal(1));
-        hub.api.closeChannel(close(1, true), closing);
+        hub.closeCalls.close(close(1, true), closing);
         ChannelCommand.Ask ask = hub.channel.expectMessageClass(ChannelCommand.Ask.class);
         assertThat(ask.command()).isInstanceOf(Command.ForceClose.class);
         hub.show(1, state.apply(new Event.ForceCloseStarted("asked", raw)));
@@ -265,7 +265,7 @@ class StreamsTest extends HubFixture {
     @Test
     void aChannelIsClosedThoughWhoeverAskedHasLeft() {
         hub.show(1, TestStates.normal(1));
-        hub.api.closeChannel(close(1, false), closing).cancel();
+        hub.closeCalls.close(close(1, false), closing).cancel();
         assertThat(hub.channel.expectMessageClass(ChannelCommand.Ask.class).command()).isEqualTo(new Command.Close());
     }
 
@@ -273,7 +273,7 @@ class StreamsTest extends HubFixture {
     void aClosingThatIsUnderWayIsJoined() throws Exception {
         Bytes raw = transaction(1, 0x20000000L, 0x80000000L);
         hub.show(1, TestStates.normal(1).apply(new Event.ForceCloseStarted("asked", raw)));
-        hub.api.closeChannel(close(1, false), closing);
+        hub.closeCalls.close(close(1, false), closing);
         closing.expect(new CloseUpdate.Pending(ChainTransaction.parse(raw).txid()));
         hub.channel.expectNoMessage();
     }
@@ -281,16 +281,16 @@ class StreamsTest extends HubFixture {
     @Test
     void whatCannotBeClosedIsRefused() throws Exception {
         hub.show(1, TestStates.awaitingReady(1));
-        hub.api.closeChannel(close(7, false), closing);
+        hub.closeCalls.close(close(7, false), closing);
         closing.expectRefused(Code.NOT_FOUND, TestStates.funding(7).txid().reversed() + ":7");
-        hub.api.closeChannel(close(1, false), closing);
+        hub.closeCalls.close(close(1, false), closing);
         hub.channel.expectMessageClass(ChannelCommand.Ask.class).replyTo().tell(new Outcome.Refused("not open yet"));
         closing.expectRefused(Code.FAILED_PRECONDITION, "not open yet");
-        hub.api.closeChannel(closeAt(1, false, 200_000), closing);
+        hub.closeCalls.close(closeAt(1, false, 200_000), closing);
         closing.expectRefused(Code.INVALID_ARGUMENT, "must be 1 to 600 sat per virtual byte at the moment, got 800");
-        hub.api.closeChannel(closeAt(1, true, 300), closing);
+        hub.closeCalls.close(closeAt(1, true, 300), closing);
         closing.expectRefused(Code.INVALID_ARGUMENT, "fixed by its signatures");
-        hub.api.closeChannel(new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(),
+        hub.closeCalls.close(new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(),
                 Optional.of("bcrt10013" + "cd".repeat(19)), OptionalInt.empty(), false), closing);
         closing.expectRefused(Code.FAILED_PRECONDITION, "must be P2WPKH or P2WSH");
     }
@@ -299,7 +299,7 @@ class StreamsTest extends HubFixture {
     void whoDoesNotWaitHearsAtOnceThatTheCloseHasBegun() throws Exception {
         hub.show(1, TestStates.normal(1));
         Bytes elsewhere = Bytes.fromHex("0014" + "cd".repeat(20));
-        hub.api.closeChannel(new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(),
+        hub.closeCalls.close(new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(),
                 Optional.of("bcrt1" + elsewhere.toHex()), OptionalInt.empty(), true), closing);
         closing.expect(new CloseUpdate.Begun(0));
         assertThat(hub.channel.expectMessageClass(ChannelCommand.Ask.class).command())
@@ -309,7 +309,7 @@ class StreamsTest extends HubFixture {
     @Test
     void aChannelThatWakesUpAfterARestartIsClosedWhenItHas() {
         hub.awake = false;
-        hub.api.closeChannel(close(1, true), closing);
+        hub.closeCalls.close(close(1, true), closing);
         hub.show(1, TestStates.normal(1));
         assertThat(hub.channel.expectMessageClass(ChannelCommand.Ask.class).command())
                 .isInstanceOf(Command.ForceClose.class);
@@ -320,7 +320,7 @@ class StreamsTest extends HubFixture {
     void afterARestartAChannelIsClosedTogetherOnceItsPeerIsBack() {
         hub.awake = false;
         hub.show(1, TestStates.normal(1), false);
-        hub.api.closeChannel(close(1, false), closing);
+        hub.closeCalls.close(close(1, false), closing);
         hub.channel.expectNoMessage();
         hub.show(1, TestStates.normal(1));
         assertThat(hub.channel.expectMessageClass(ChannelCommand.Ask.class).command()).isEqualTo(new Command.Close());

@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import lnhub.actors.acceptor.Acceptors;
 import lnhub.actors.api.NodePortrait;
 import lnhub.actors.api.PortraitApi;
@@ -45,6 +46,10 @@ import lnhub.actors.directory.DirectoryLog;
 import lnhub.actors.directory.Tables;
 import lnhub.actors.forward.ChannelRecords;
 import lnhub.actors.forward.NodeChannels;
+import lnhub.actors.funding.FundingAddresses;
+import lnhub.actors.funding.FundingCalls;
+import lnhub.actors.funding.OpeningCalls;
+import lnhub.actors.funding.PsbtCalls;
 import lnhub.actors.gossip.FundingOutputs;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
@@ -121,7 +126,29 @@ public final class TestHub implements AutoCloseable {
     public final NodeFeeds feeds;
     public final Tables tables;
     public final ApiServices services;
-    public final HubApi api;
+    public final NodeQueries nodeQueries;
+    public final PeerCalls peerCalls;
+    public final ChannelQueries channelQueries;
+    public final PendingChannelQueries pendingChannels;
+    public final CloseCalls closeCalls;
+    public final OpeningCalls openings;
+    public final GraphQueries graphQueries;
+    public final RouteQueries routes;
+    public final RoutingCalls routing;
+    public final PolicyCalls policies;
+    public final HistoryQueries history;
+    public final InterceptorCalls interceptor;
+    public final InvoiceCalls invoiceCalls;
+    public final PaymentCalls paymentCalls;
+    public final BlockQueries blocks;
+    public final ChainLookout chainEvents;
+    public final BackupCalls backups;
+    public final ProcessFigures figures;
+    public final WalletQueries walletQueries;
+    public final WalletCalls walletCalls;
+    public final PsbtCalls psbts;
+    public final TransactionCalls transactions;
+    public final FundingCalls fundingCalls;
 
     /** @param folder of the database; a second hub on the same folder is the node after a restart */
     public TestHub(Path folder) throws SQLException {
@@ -160,7 +187,30 @@ public final class TestHub implements AutoCloseable {
                 new ChannelSeal(new KryoCodec(NodeRegistry.create()), TestStates.bytes32(6)), () -> keptBackup,
                 TestStates.NODE_SIGNER,
                 () -> CompletableFuture.completedFuture(null), null, null);
-        api = new HubApi(services, null, null, null);
+        FundingAddresses addresses = new FundingAddresses();
+        nodeQueries = new NodeQueries(services);
+        peerCalls = new PeerCalls(services);
+        channelQueries = new ChannelQueries(services);
+        pendingChannels = new PendingChannelQueries(services);
+        closeCalls = new CloseCalls(services);
+        openings = new OpeningCalls(services);
+        graphQueries = new GraphQueries(services);
+        routes = new RouteQueries(services);
+        routing = new RoutingCalls(services, routes);
+        policies = new PolicyCalls(services);
+        history = new HistoryQueries(services);
+        interceptor = new InterceptorCalls(services);
+        invoiceCalls = new InvoiceCalls(services);
+        paymentCalls = new PaymentCalls(services);
+        blocks = new BlockQueries(services);
+        chainEvents = new ChainLookout(services);
+        backups = new BackupCalls(services);
+        figures = new ProcessFigures(services);
+        walletQueries = new WalletQueries(services);
+        walletCalls = new WalletCalls(services, addresses);
+        psbts = new PsbtCalls(services);
+        transactions = new TransactionCalls(services, walletQueries, psbts, addresses);
+        fundingCalls = new FundingCalls(services, psbts, addresses);
     }
 
     public ActorRef<DirectoryLog.Message> startLog() {
@@ -242,6 +292,11 @@ public final class TestHub implements AutoCloseable {
             }
             return Behaviors.same();
         })));
+    }
+
+    /** As the API makes a call: a refusal that is thrown fails the stage. */
+    public static CompletionStage<?> asked(Supplier<CompletionStage<?>> call) {
+        return CompletableFuture.completedStage(null).thenCompose(_ -> call.get());
     }
 
     public static <T> T get(CompletionStage<T> stage) throws Exception {

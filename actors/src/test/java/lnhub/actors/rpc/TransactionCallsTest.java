@@ -12,12 +12,13 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.NodeApi;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Refused.Code;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Refused.Code;
+import lnhub.actors.api.SendCoins;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.api.TransactionApi.RaiseFee;
 import lnhub.actors.api.WalletApi;
+import lnhub.actors.api.WalletBalance;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Unmined;
@@ -60,7 +61,7 @@ class TransactionCallsTest {
     @BeforeEach
     void start() throws Exception {
         hub = new TestHub(folder);
-        transactions = hub.api.transactions();
+        transactions = hub.transactions;
         hub.tables.transactions().begin();
         list(false);
         hub.wallet.coins = List.of(new Wallet.Coin(new Unspent(COIN, 100_000, TestStates.CLOSE_SCRIPT, 0, 0), "bcrt1q",
@@ -85,7 +86,7 @@ class TransactionCallsTest {
     }
 
     private String label() throws Exception {
-        return TestHub.get(hub.api.wallet().transactions(new WalletApi.Span(0, 1_000, true, false, 0, 10))).getFirst()
+        return TestHub.get(hub.walletQueries.transactions(new WalletApi.Span(0, 1_000, true, false, 0, 10))).getFirst()
                 .label();
     }
 
@@ -416,14 +417,14 @@ class TransactionCallsTest {
     /** The transaction has 110 vB. */
     @Test
     void sendingAllIsRefusedWithTheHighestFeerateThatLeavesMoreThanItsFee() throws Exception {
-        String address = TestHub.get(hub.api.newAddress());
+        String address = TestHub.get(hub.walletCalls.newAddress());
         hub.wallet.holds(1, 15_000, FakeSigner.SCRIPT);
         for (int satPerVbyte : new int[] {69, 160, 4_000}) {
-            assertRefused(hub.api.sendCoins(all(address, satPerVbyte)),
+            assertRefused(hub.walletCalls.send(all(address, satPerVbyte)),
                     Code.INVALID_ARGUMENT, "the highest feerate that would do is 68 sat/vB");
         }
         assertThat(hub.wallet.lastSentSat).isZero();
-        TestHub.get(hub.api.sendCoins(all(address, 68)));
+        TestHub.get(hub.walletCalls.send(all(address, 68)));
         assertThat(hub.wallet.lastSentSat).isPositive();
     }
 
@@ -431,12 +432,12 @@ class TransactionCallsTest {
     void tinyUtxosPromiseNoHighFeerate() throws Exception {
         hub.show(1, TestStates.normal(1));
         hub.wallet.holds(19_600, 1_000, FakeSigner.SCRIPT);
-        NodeApi.WalletBalance balance = TestHub.get(hub.api.walletBalance());
+        WalletBalance balance = TestHub.get(hub.walletCalls.balance());
         assertThat(balance.promisedSatPerVbyte()).isBetween(1.0, 4.0);
         assertThat(balance.uncountedSat()).isEqualTo(19_600_000);
     }
 
-    private static NodeApi.SendCoins all(String address, int satPerVbyte) {
-        return new NodeApi.SendCoins(address, 0, true, OptionalInt.of(satPerVbyte * 250), "", CoinChoice.ANY);
+    private static SendCoins all(String address, int satPerVbyte) {
+        return new SendCoins(address, 0, true, OptionalInt.of(satPerVbyte * 250), "", CoinChoice.ANY);
     }
 }

@@ -16,19 +16,19 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import lnhub.actors.api.NodeApi.Channel;
-import lnhub.actors.api.NodeApi.CloseChannel;
-import lnhub.actors.api.NodeApi.CloseUpdate;
-import lnhub.actors.api.NodeApi.NodeInfo;
-import lnhub.actors.api.NodeApi.OpenChannel;
-import lnhub.actors.api.NodeApi.OpenUpdate;
-import lnhub.actors.api.NodeApi.Peer;
-import lnhub.actors.api.NodeApi.PolicyUpdate;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeNews.ChannelEvent;
-import lnhub.actors.api.NodeNews.PeerEvent;
+import lnhub.actors.api.Channel;
+import lnhub.actors.api.ChannelEvent;
+import lnhub.actors.api.CloseChannel;
+import lnhub.actors.api.CloseUpdate;
+import lnhub.actors.api.NodeInfo;
+import lnhub.actors.api.OpenChannel;
+import lnhub.actors.api.OpenUpdate;
+import lnhub.actors.api.Peer;
+import lnhub.actors.api.PeerEvent;
 import lnhub.actors.api.PeerMessage;
+import lnhub.actors.api.PolicyUpdate;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Subscription;
 import lnhub.actors.cluster.TestMember;
 import lnhub.actors.directory.AllMembers;
 import lnhub.actors.directory.DirectoryTiming;
@@ -106,7 +106,7 @@ class TwoHubsTest {
 
     private static List<Channel> channels(TestHub hub) {
         try {
-            return TestHub.get(hub.api.channels());
+            return TestHub.get(hub.channelQueries.open());
         } catch (Exception failed) {
             throw new AssertionError(failed);
         }
@@ -120,7 +120,7 @@ class TwoHubsTest {
     @Test
     void aProgramBesideOneProcessDecidesForAllAndSpeaksWithAllPeers() throws Exception {
         RecordedUpdates<HeldForward> forwards = new RecordedUpdates<>();
-        Subscription deciding = asked.api.plugins().decideForwards(forwards);
+        Subscription deciding = asked.interceptor.decideForwards(forwards);
         probe.awaitAssert(SOON, () -> assertThat(host.feeds.held().isWanted()).isTrue());
         host.feeds.held().tell(PluginCallsTest.held(3));
         forwards.expect(PluginCallsTest.held(3));
@@ -128,7 +128,7 @@ class TwoHubsTest {
         probe.awaitAssert(SOON, () -> assertThat(host.feeds.held().isWanted()).isFalse());
 
         RecordedUpdates<PeerMessage> heard = new RecordedUpdates<>();
-        asked.api.plugins().messages(heard);
+        asked.peerCalls.messages(heard);
         probe.awaitAssert(SOON, () -> assertThat(host.feeds.heard().isWanted()).isTrue());
         PeerMessage message = new PeerMessage(TestStates.PEER, 42_069, Bytes.fromHex("beef"));
         host.feeds.heard().tell(message);
@@ -145,14 +145,14 @@ class TwoHubsTest {
         assertThat(channels(asked).getFirst().lifetime()).as("as its host has seen it").isGreaterThanOrEqualTo(
                 Duration.ofSeconds(5));
         assertThat(channels(asked)).isEqualTo(channels(host));
-        assertThat(TestHub.get(asked.api.pendingChannels())).singleElement().satisfies(pending ->
+        assertThat(TestHub.get(asked.pendingChannels.pending())).singleElement().satisfies(pending ->
                 assertThat(pending.channelPoint()).isEqualTo(TestStates.funding(2)));
-        NodeInfo info = TestHub.get(asked.api.info());
+        NodeInfo info = TestHub.get(asked.nodeQueries.info());
         assertThat(List.of(info.pendingChannels(), info.activeChannels(), info.inactiveChannels()))
                 .containsExactly(1, 1, 1);
 
         processes.getFirst().kill();
-        assertThatThrownBy(() -> TestHub.get(asked.api.channels())).cause().isInstanceOfSatisfying(Refused.class,
+        assertThatThrownBy(() -> TestHub.get(asked.channelQueries.open())).cause().isInstanceOfSatisfying(Refused.class,
                 refused -> assertThat(refused.code()).isEqualTo(Refused.Code.UNAVAILABLE));
     }
 
@@ -168,16 +168,16 @@ class TwoHubsTest {
         connect(host, TestStates.key(3), 3, true, 300);
         connect(asked, TestStates.PEER, 4, false, 400).pingedIn(asked.connections, Duration.ofMillis(7));
         for (TestHub hub : List.of(host, asked)) {
-            List<Peer> peers = TestHub.get(hub.api.peers());
+            List<Peer> peers = TestHub.get(hub.peerCalls.peers());
             assertThat(peers).hasSize(2).contains(
                     new Peer(TestStates.PEER, "peer.example", 4, false, 400, 401, 30_000, 0, Duration.ofMillis(7), 3,
                             Features.EMPTY),
                     new Peer(TestStates.key(3), "peer.example", 3, true, 300, 301, 0, 0, Duration.ZERO, 3,
                             Features.EMPTY));
-            assertThat(TestHub.get(hub.api.info()).peers()).isEqualTo(2);
+            assertThat(TestHub.get(hub.nodeQueries.info()).peers()).isEqualTo(2);
         }
         processes.getFirst().kill();
-        for (CompletionStage<?> question : List.of(asked.api.peers(), asked.api.info())) {
+        for (CompletionStage<?> question : List.of(asked.peerCalls.peers(), asked.nodeQueries.info())) {
             assertThatThrownBy(() -> TestHub.get(question)).cause().isInstanceOfSatisfying(Refused.class,
                     refused -> assertThat(refused.code()).isEqualTo(Refused.Code.UNAVAILABLE));
         }
@@ -191,21 +191,22 @@ class TwoHubsTest {
         for (TestConnection used : List.of(dialled, first, second)) {
             for (TestHub hub : List.of(host, asked)) {
                 hub.know(TestStates.PEER, Optional.of(used));
-                assertThat(TestHub.get(hub.api.peers())).extracting(Peer::bytesSent).containsExactly(used.bytesSent());
-                assertThat(TestHub.get(hub.api.info()).peers()).isEqualTo(1);
+                assertThat(TestHub.get(hub.peerCalls.peers())).extracting(Peer::bytesSent).containsExactly(
+                        used.bytesSent());
+                assertThat(TestHub.get(hub.nodeQueries.info()).peers()).isEqualTo(1);
             }
         }
         host.know(TestStates.PEER, Optional.of(TestConnection.of(TestStates.PEER, 7, true, 0)));
-        assertThat(TestHub.get(host.api.peers())).as("the used one has closed meanwhile").hasSize(1);
+        assertThat(TestHub.get(host.peerCalls.peers())).as("the used one has closed meanwhile").hasSize(1);
         host.know(TestStates.PEER, Optional.empty());
-        assertThat(TestHub.get(host.api.peers())).isEmpty();
+        assertThat(TestHub.get(host.peerCalls.peers())).isEmpty();
     }
 
     @Test
     void aPolicyIsTheSameEverywhereAndItsHostFollows() throws Exception {
         Set<ChannelRef> followed = ConcurrentHashMap.newKeySet();
         host.channels.onPolicy(followed::add);
-        assertThat(TestHub.get(asked.api.updatePolicy(Optional.of(TestStates.funding(1)),
+        assertThat(TestHub.get(asked.policies.update(Optional.of(TestStates.funding(1)),
                 new PolicyUpdate(7, 8, 40, Optional.of(5_000L), Optional.empty(), Optional.empty())))).isEmpty();
         RelayPolicy policy = new RelayPolicy(7, 8, 40, 5_000, 900_000_000);
         assertThat(asked.channels.get(TestStates.ref(1))).map(NodeChannel::policy).contains(policy);
@@ -236,7 +237,7 @@ class TwoHubsTest {
     void aChannelIsClosedAndFollowedFromAnotherProcess() throws Exception {
         host.startLog();
         RecordedUpdates<CloseUpdate> closing = new RecordedUpdates<>();
-        asked.api.closeChannel(close(true), closing);
+        asked.closeCalls.close(close(true), closing);
         asked.channel.expectMessageClass(ChannelCommand.Ask.class, SOON);
         Bytes32 txid = TestStates.spender(1).txid();
         ChannelState state = host.show(1, TestStates.normal(1).apply(TestStates.spent(TestStates.spender(1), 599,
@@ -247,7 +248,7 @@ class TwoHubsTest {
     }
 
     private ActorRef<Outcome> open(RecordedUpdates<OpenUpdate> opening) {
-        asked.api.openChannel(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.empty(),
+        asked.openings.open(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.empty(),
                 OptionalInt.empty(), Optional.empty()), opening);
         asked.peer.expectMessageClass(PeerCommand.Query.class, SOON).replyTo().tell(new PeerCommand.Status(true,
                 Optional.empty(), false, Optional.empty(), 0, 0));
@@ -279,8 +280,8 @@ class TwoHubsTest {
     void whatHappensInOneProcessIsHeardInTheOther() throws Exception {
         RecordedUpdates<PeerEvent> peers = new RecordedUpdates<>();
         RecordedUpdates<ChannelEvent> events = new RecordedUpdates<>();
-        Subscription following = asked.api.news().peers(peers);
-        asked.api.news().channels(events);
+        Subscription following = asked.peerCalls.events(peers);
+        asked.channelQueries.events(events);
         // The two find each other by themselves, sooner or later.
         probe.awaitAssert(SOON, () -> {
             host.feeds.peers().tell(new PeerPresence(TestStates.PEER, true));
@@ -308,7 +309,7 @@ class TwoHubsTest {
     void aClosingThatNobodyCanBeAskedAboutIsRefused() throws Exception {
         processes.getFirst().kill();
         RecordedUpdates<CloseUpdate> closing = new RecordedUpdates<>();
-        asked.api.closeChannel(close(false), closing);
+        asked.closeCalls.close(close(false), closing);
         closing.expectRefused(Refused.Code.UNAVAILABLE, "does not tell of its channels");
     }
 
@@ -320,7 +321,7 @@ class TwoHubsTest {
     void anOrderToForceThatNobodyCanBeAskedAboutIsNotToBeRepeated() throws Exception {
         processes.getFirst().kill();
         RecordedUpdates<CloseUpdate> closing = new RecordedUpdates<>();
-        asked.api.closeChannel(close(true), closing);
+        asked.closeCalls.close(close(true), closing);
         closing.expectRefused(Refused.Code.DEADLINE_EXCEEDED, "nothing was done");
     }
 
@@ -329,7 +330,7 @@ class TwoHubsTest {
     void whatAnotherProcessLeavesBehindIsStillItsPrograms() {
         Feed<HeldForward> held = host.feeds.held();
         assertThat(held.wasWantedWithin(HoldingRelay.BACK_WITHIN)).as("nobody was ever there").isFalse();
-        Subscription deciding = asked.api.plugins().decideForwards(new RecordedUpdates<>());
+        Subscription deciding = asked.interceptor.decideForwards(new RecordedUpdates<>());
         probe.awaitAssert(SOON, () -> assertThat(held.isWanted()).isTrue());
         deciding.cancel();
         probe.awaitAssert(SOON, () -> assertThat(held.isWanted()).isFalse());

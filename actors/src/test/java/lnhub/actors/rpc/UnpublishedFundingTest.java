@@ -46,7 +46,7 @@ class UnpublishedFundingTest {
     }
 
     private static void assertNotPublished(TestHub hub, Bytes transaction, String why) {
-        Throwable refusal = catchThrowable(() -> TestHub.get(hub.api.transactions().publish(transaction, "")));
+        Throwable refusal = catchThrowable(() -> TestHub.get(hub.transactions.publish(transaction, "")));
         assertThat(hub.chain.published).as("what no commitment of ours spends").isEmpty();
         assertThat(refusal).hasMessageContaining(why);
     }
@@ -76,7 +76,7 @@ class UnpublishedFundingTest {
             assertNotPublished(restarted, funding(10_000), "still waking up");
             restarted.show(2, signedFor(funding(1_000)));
             assertNotPublished(restarted, funding(10_000), "has not signed");
-            TestHub.get(restarted.api.transactions().publish(funding(1_000), ""));
+            TestHub.get(restarted.transactions.publish(funding(1_000), ""));
             assertThat(restarted.chain.published).hasSize(1);
         }
     }

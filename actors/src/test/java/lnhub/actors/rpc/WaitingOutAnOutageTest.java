@@ -13,9 +13,9 @@ import java.util.OptionalInt;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.api.NodeApi.CloseChannel;
-import lnhub.actors.api.NodeApi.CloseUpdate;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.CloseChannel;
+import lnhub.actors.api.CloseUpdate;
+import lnhub.actors.api.Refused;
 import lnhub.actors.directory.AllMembers;
 import lnhub.actors.directory.Tables;
 import lnhub.actors.forward.NodeChannels;
@@ -65,7 +65,7 @@ class WaitingOutAnOutageTest {
         hub.channels.left(TestStates.ref(1));
         hub.awake = false;
         RecordedUpdates<CloseUpdate> client = new RecordedUpdates<>();
-        hub.api.closeChannel(new CloseChannel(TestStates.funding(1), true, OptionalInt.empty(),
+        hub.closeCalls.close(new CloseChannel(TestStates.funding(1), true, OptionalInt.empty(),
                 Optional.empty(), OptionalInt.empty(), false), client);
         while (client.isQuiet()) {
             theChannelIsToldNothing(1, MINUTE);

@@ -8,7 +8,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import lnhub.actors.api.WalletApi;
 import lnhub.actors.api.WalletApi.Span;
 import lnhub.actors.chain.Unmined;
@@ -35,7 +35,7 @@ class WalletQueriesTest {
     @BeforeEach
     void start() throws Exception {
         hub = new TestHub(folder);
-        wallet = hub.api.wallet();
+        wallet = hub.walletQueries;
     }
 
     @AfterEach

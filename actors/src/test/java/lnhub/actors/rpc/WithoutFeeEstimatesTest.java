@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.NodeApi.OpenChannel;
-import lnhub.actors.api.NodeApi.OpenUpdate;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Refused.Code;
-import lnhub.actors.api.NodeApi.SendCoins;
+import lnhub.actors.api.OpenChannel;
+import lnhub.actors.api.OpenUpdate;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Refused.Code;
+import lnhub.actors.api.SendCoins;
 import lnhub.protocol.transactions.CoinChoice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,15 +27,15 @@ class WithoutFeeEstimatesTest {
     void nothingIsPaidAtTheRateOfLastWeek() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
             hub.view.feeRatesAreOld();
-            String address = TestHub.get(hub.api.newAddress());
-            assertThatThrownBy(() -> TestHub.get(hub.api.sendCoins(
+            String address = TestHub.get(hub.walletCalls.newAddress());
+            assertThatThrownBy(() -> TestHub.get(hub.walletCalls.send(
                     new SendCoins(address, 20_000, false, OptionalInt.empty(), "", CoinChoice.ANY))))
                     .cause().isInstanceOfSatisfying(Refused.class, refused -> {
                         assertThat(refused.code()).isEqualTo(Code.UNAVAILABLE);
                         assertThat(refused).hasMessageContaining("name a fee rate");
                     });
             assertThat(hub.wallet.lastSentSat).isZero();
-            TestHub.get(hub.api.sendCoins(
+            TestHub.get(hub.walletCalls.send(
                     new SendCoins(address, 20_000, false, OptionalInt.of(2_500), "", CoinChoice.ANY)));
             assertThat(hub.wallet.lastSentSat).isEqualTo(20_000);
         }
@@ -46,7 +46,7 @@ class WithoutFeeEstimatesTest {
         try (TestHub hub = new TestHub(folder)) {
             hub.view.feeRatesAreOld();
             RecordedUpdates<OpenUpdate> answers = new RecordedUpdates<>();
-            hub.api.openChannel(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.empty(),
+            hub.openings.open(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.empty(),
                     OptionalInt.empty(), Optional.empty()), answers);
             answers.expectRefused(Code.UNAVAILABLE, "this request did nothing");
             hub.peer.expectNoMessage();

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 import lnhub.actors.Questions;
 import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.ChannelBackupApi.Backup;
-import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.backup.SavedChannel;
 import lnhub.actors.node.NodeRegistry;
@@ -81,7 +82,7 @@ class PeerStorageServiceTest {
         }
 
         @Override
-        public NodeApi.Subscription follow(NodeApi.Updates<ChannelBackupApi.Backups> updates) {
+        public Subscription follow(Updates<ChannelBackupApi.Backups> updates) {
             updates.next(new ChannelBackupApi.Backups(List.of(),
                     new Backup(List.of(), seal.seal(List.of(OWN, OF_AN_LND))), 0));
             return () -> { };

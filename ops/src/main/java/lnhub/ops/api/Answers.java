@@ -12,22 +12,23 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import lnhub.actors.DatabaseOutage;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.ops.access.OwnRefusal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Carries the node's stages and streams over to gRPC's observers, failures included. */
-final class Answers {
+public final class Answers {
     private static final Logger LOG = LoggerFactory.getLogger(Answers.class);
 
     private Answers() {
     }
 
     /** One question, one reply. What {@code question} throws is answered like a failed stage. */
-    static <A, B> void one(StreamObserver<B> caller, Supplier<CompletionStage<A>> question, Function<A, B> reply) {
+    public static <A, B> void one(StreamObserver<B> caller, Supplier<CompletionStage<A>> question, Function<A,
+            B> reply) {
         // Without this, writing to a call that its client has cancelled would throw.
         ((ServerCallStreamObserver<B>) caller).setOnCancelHandler(() -> { });
         try {
@@ -45,13 +46,13 @@ final class Answers {
     }
 
     /** Cancels the stage when the client of the current call stops waiting. */
-    static <A> CompletionStage<A> whileAwaited(CompletionStage<A> stage) {
+    public static <A> CompletionStage<A> whileAwaited(CompletionStage<A> stage) {
         Context.current().addListener(over -> stage.toCompletableFuture().cancel(false), Runnable::run);
         return stage;
     }
 
     /** A stream; when the client goes away the subscription is cancelled. An empty reply is not sent. */
-    static <A, B> void many(StreamObserver<B> observer, Function<Updates<A>, Subscription> start,
+    public static <A, B> void many(StreamObserver<B> observer, Function<Updates<A>, Subscription> start,
             Function<A, Optional<B>> reply) {
         var caller = (ServerCallStreamObserver<B>) observer;
         var stream = new Stream<A, B>(caller, reply);
@@ -64,7 +65,7 @@ final class Answers {
     }
 
     /** A {@link Refused} with its own code and words; anything else is ours to look into, not the client's. */
-    static StatusRuntimeException status(Throwable failure) {
+    public static StatusRuntimeException status(Throwable failure) {
         Throwable cause = StageFailure.cause(failure);
         return switch (cause) {
             case Refused refused -> OwnRefusal.of(Status.fromCode(Status.Code.valueOf(refused.code().name()))

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 
 /**
  * One stream to a client that reads when it likes. What it has not read waits here; when that is too much the stream

@@ -14,7 +14,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
 
 /** How values that occur everywhere look in lnd's messages. */
-final class Messages {
+public final class Messages {
     private static final int MAX_UNKNOWN_FEATURES = 32;
     /** lnd's names for features, by the even bit. */
     private static final Map<Integer, String> FEATURE_NAMES = Map.ofEntries(
@@ -32,41 +32,41 @@ final class Messages {
     private Messages() {
     }
 
-    static ByteString bytes(Bytes32 value) {
+    public static ByteString bytes(Bytes32 value) {
         return UnsafeByteOperations.unsafeWrap(value.unsafeArray());
     }
 
-    static ByteString bytes(Bytes value) {
+    public static ByteString bytes(Bytes value) {
         return UnsafeByteOperations.unsafeWrap(value.unsafeArray());
     }
 
-    static ByteString bytes(PublicKey value) {
+    public static ByteString bytes(PublicKey value) {
         return UnsafeByteOperations.unsafeWrap(value.unsafeArray());
     }
 
     /** As explorers show it: the bytes backwards. */
-    static String txid(Bytes32 txid) {
+    public static String txid(Bytes32 txid) {
         return txid.reversed().toHex();
     }
 
-    static String outPoint(OutPoint point) {
+    public static String outPoint(OutPoint point) {
         return txid(point.txid()) + ":" + Integer.toUnsignedString(point.index());
     }
 
-    static ChannelPoint channelPoint(OutPoint point) {
+    public static ChannelPoint channelPoint(OutPoint point) {
         return ChannelPoint.newBuilder().setFundingTxidBytes(bytes(point.txid())).setOutputIndex(point.index()).build();
     }
 
-    static String color(int rgb) {
+    public static String color(int rgb) {
         return String.format("#%06x", rgb & 0xFFFFFF);
     }
 
-    static long nanos(Instant instant) {
+    public static long nanos(Instant instant) {
         return Math.addExact(Math.multiplyExact(instant.getEpochSecond(), 1_000_000_000L), instant.getNano());
     }
 
     /** Of unknown bits only the first few: anybody may set thousands, and each takes a hundred bytes here. */
-    static Map<Integer, Feature> features(Features features) {
+    public static Map<Integer, Feature> features(Features features) {
         Map<Integer, Feature> set = new TreeMap<>();
         int unknown = 0;
         for (int bit = 0; bit < features.bitLength(); bit++) {

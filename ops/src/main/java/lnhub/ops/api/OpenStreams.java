@@ -8,24 +8,24 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.ops.access.AccessCheck;
 
 /**
  * Streams that last until their clients leave. Each may leave {@link ClientStream#MAX_UNREAD_BYTES} unread, and there
  * are only so many: together they cannot use more memory than a node can spare.
  */
-final class OpenStreams {
-    static final int MAX_PER_CLIENT = 64;
-    static final int MAX = 256;
+public final class OpenStreams {
+    public static final int MAX_PER_CLIENT = 64;
+    public static final int MAX = 256;
 
     private final Map<InetAddress, Integer> byClient = new HashMap<>();
     private int all;
 
     /** @param reply what the client gets of an update, if anything */
-    <A, B extends Message> void open(StreamObserver<B> observer, Function<Updates<A>, Subscription> start,
+    public <A, B extends Message> void open(StreamObserver<B> observer, Function<Updates<A>, Subscription> start,
             Function<A, Optional<B>> reply) {
         var caller = (ServerCallStreamObserver<B>) observer;
         InetAddress client = AccessCheck.CLIENT.get();

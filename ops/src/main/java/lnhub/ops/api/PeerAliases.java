@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.NetworkApi;
+import lnhub.actors.rpc.AliasQueries;
 import lnhub.ops.lnrpc.Channel;
 import lnhub.ops.lnrpc.ForwardingEvent;
 import lnhub.ops.lnrpc.ForwardingHistoryResponse;
@@ -13,19 +13,19 @@ import lnhub.ops.lnrpc.ListChannelsResponse;
 import lnhub.protocol.units.ShortChannelId;
 
 /** What peers call themselves, put into answers about channels for those who ask for it. Unknown: nothing. */
-final class PeerAliases {
+public final class PeerAliases {
     private PeerAliases() {
     }
 
-    static ListChannelsResponse in(ListChannelsResponse response, NetworkApi network) {
+    public static ListChannelsResponse in(ListChannelsResponse response, AliasQueries network) {
         Map<ShortChannelId, String> aliases = of(response.getChannelsList().stream().map(Channel::getChanId), network);
         List<Channel> named = response.getChannelsList().stream().map(channel -> channel.toBuilder()
                 .setPeerAlias(alias(aliases, channel.getChanId())).build()).toList();
         return ListChannelsResponse.newBuilder().addAllChannels(named).build();
     }
 
-    static ForwardingHistoryResponse in(ForwardingHistoryResponse response, Map<ShortChannelId, String> closed,
-            NetworkApi network) {
+    public static ForwardingHistoryResponse in(ForwardingHistoryResponse response, Map<ShortChannelId, String> closed,
+            AliasQueries network) {
         Map<ShortChannelId, String> aliases = new HashMap<>(closed);
         aliases.putAll(of(response.getForwardingEventsList().stream()
                 .flatMap(event -> Stream.of(event.getChanIdIn(), event.getChanIdOut())), network));
@@ -35,7 +35,7 @@ final class PeerAliases {
         return response.toBuilder().clearForwardingEvents().addAllForwardingEvents(named).build();
     }
 
-    private static Map<ShortChannelId, String> of(Stream<Long> channels, NetworkApi network) {
+    private static Map<ShortChannelId, String> of(Stream<Long> channels, AliasQueries network) {
         return network.peerAliases(channels.map(ShortChannelId::new).collect(Collectors.toSet()));
     }
 

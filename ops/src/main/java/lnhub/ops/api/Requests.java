@@ -12,9 +12,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
-import lnhub.actors.api.NodeApi;
-import lnhub.actors.api.NodeApi.Refused;
-import lnhub.actors.api.NodeApi.RouteHint;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.RouteHint;
 import lnhub.ops.lnrpc.ChannelPoint;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
@@ -23,9 +22,9 @@ import lnhub.protocol.units.PastedText;
 import lnhub.protocol.units.ShortChannelId;
 
 /** Reads the fields of requests; whatever does not fit is refused with the field's name and what is allowed. */
-final class Requests {
+public final class Requests {
     /** One bitcoin is 10^8 satoshi, and there are never more than 21 million. */
-    static final long MAX_SAT = 21_000_000L * 100_000_000L;
+    public static final long MAX_SAT = 21_000_000L * 100_000_000L;
     private static final int WEIGHT_PER_VBYTE = 4;
     /** One satoshi per virtual byte, rounded up as bitcoind rounds the size: 250 would not be relayed. */
     private static final int LEAST_PER_KW = 253;
@@ -33,7 +32,7 @@ final class Requests {
     private Requests() {
     }
 
-    static Refused invalid(String message) {
+    public static Refused invalid(String message) {
         return new Refused(Refused.Code.INVALID_ARGUMENT, message);
     }
 
@@ -42,7 +41,7 @@ final class Requests {
      * Ignoring a field silently would mean doing something else than what was asked. One that holds its zero asks for
      * nothing: many clients send all fields that they know.
      */
-    static void refuse(MessageOrBuilder request, String... unsupported) {
+    public static void refuse(MessageOrBuilder request, String... unsupported) {
         Set<String> names = Set.of(unsupported);
         for (Map.Entry<FieldDescriptor, Object> field : request.getAllFields().entrySet()) {
             if (names.contains(field.getKey().getName()) && !isZero(field.getKey(), field.getValue())) {
@@ -75,11 +74,11 @@ final class Requests {
                 && field.getGroupList().isEmpty();
     }
 
-    static PublicKey publicKey(String name, ByteString value) {
+    public static PublicKey publicKey(String name, ByteString value) {
         return publicKey(name, value.toByteArray());
     }
 
-    static PublicKey publicKey(String name, String hex) {
+    public static PublicKey publicKey(String name, String hex) {
         return publicKey(name, bytes(name, hex));
     }
 
@@ -91,11 +90,11 @@ final class Requests {
         }
     }
 
-    static Bytes32 bytes32(String name, ByteString value) {
+    public static Bytes32 bytes32(String name, ByteString value) {
         return bytes32(name, value.toByteArray());
     }
 
-    static Bytes32 bytes32(String name, String hex) {
+    public static Bytes32 bytes32(String name, String hex) {
         return bytes32(name, bytes(name, hex));
     }
 
@@ -114,11 +113,11 @@ final class Requests {
         }
     }
 
-    static Optional<Bytes32> optional32(String name, ByteString value) {
+    public static Optional<Bytes32> optional32(String name, ByteString value) {
         return value.isEmpty() ? Optional.empty() : Optional.of(bytes32(name, value));
     }
 
-    static OutPoint outPoint(ChannelPoint point) {
+    public static OutPoint outPoint(ChannelPoint point) {
         Bytes32 txid = switch (point.getFundingTxidCase()) {
             case FUNDING_TXID_BYTES -> bytes32("funding_txid_bytes", point.getFundingTxidBytes());
             case FUNDING_TXID_STR -> bytes32("funding_txid_str", point.getFundingTxidStr()).reversed();
@@ -128,7 +127,7 @@ final class Requests {
     }
 
     /** Of two fields for one amount, satoshi and millisatoshi, at most one may be set, as lnd has it. */
-    static long amountMsat(String name, long sat, long msat) {
+    public static long amountMsat(String name, long sat, long msat) {
         if (sat != 0 && msat != 0) {
             throw invalid(name + ": sat and msat arguments are mutually exclusive");
         }
@@ -140,11 +139,11 @@ final class Requests {
     }
 
     /** Some clients send the largest number that they know when they mean no limit: no fee is above all coins. */
-    static long feeLimitMsat(long sat, long msat) {
+    public static long feeLimitMsat(long sat, long msat) {
         return amountMsat("fee_limit", Math.min(sat, MAX_SAT), Math.min(msat, MAX_SAT * 1000));
     }
 
-    static long checkSat(String name, long sat) {
+    public static long checkSat(String name, long sat) {
         if (sat < 0 || sat > MAX_SAT) {
             throw invalid(name + " must be 0 to " + MAX_SAT + " sat, got " + sat);
         }
@@ -152,7 +151,7 @@ final class Requests {
     }
 
     /** @return satoshi per 1,000 weight units; empty: the node chooses */
-    static OptionalInt feeratePerKw(long satPerVbyte, long satPerByte) {
+    public static OptionalInt feeratePerKw(long satPerVbyte, long satPerByte) {
         if (satPerVbyte != 0 && satPerByte != 0) {
             throw invalid("sat_per_vbyte and sat_per_byte are mutually exclusive");
         }
@@ -169,7 +168,7 @@ final class Requests {
      *
      * @param within the chain's estimate for a number of blocks
      */
-    static OptionalInt feeratePerKw(long satPerVbyte, long satPerByte, int targetConf, IntUnaryOperator within) {
+    public static OptionalInt feeratePerKw(long satPerVbyte, long satPerByte, int targetConf, IntUnaryOperator within) {
         OptionalInt chosen = feeratePerKw(satPerVbyte, satPerByte);
         if (targetConf == 0) {
             return chosen;
@@ -181,55 +180,23 @@ final class Requests {
         return estimate == 0 ? OptionalInt.empty() : OptionalInt.of(estimate);
     }
 
-    /**
-     * As {@link #feeWithin}, for what the wallet pays; but 0 while there are no estimates. That names no rate, so the
-     * node refuses, unless it has paid for the same request before.
-     */
-    static IntUnaryOperator currentFeeWithin(NodeApi node) {
-        return blocks -> {
-            int estimate = feeWithin(node).applyAsInt(blocks);
-            return node.wallet().lacksEstimates() ? 0 : estimate;
-        };
-    }
-
-    /** As {@link #feeWithin}, where the node would go on without a rate: refused while there are no estimates. */
-    static IntUnaryOperator knownFeeWithin(NodeApi node) {
-        return blocks -> {
-            requireEstimates(node);
-            return feeWithin(node).applyAsInt(blocks);
-        };
-    }
-
-    /** Also for who only asks: programs go on to pay the rate that they are told. */
-    static void requireEstimates(NodeApi node) {
-        if (node.wallet().lacksEstimates()) {
-            throw new Refused(Refused.Code.UNAVAILABLE, "bitcoind has no fee estimates at the moment, and this request"
-                    + " did nothing: name a fee rate, or ask again after some blocks");
-        }
-    }
-
-    /** The chain's estimate for a number of blocks, as {@link #feeratePerKw} asks for it. */
-    static IntUnaryOperator feeWithin(NodeApi node) {
-        return blocks -> node.wallet().feeWithin(blocks).perKw();
-    }
-
     /** @return empty for 0, which asks for the default */
-    static OptionalInt optionalInt(String name, long value, int max) {
+    public static OptionalInt optionalInt(String name, long value, int max) {
         return value == 0 ? OptionalInt.empty() : OptionalInt.of(within(name, value, 0, max));
     }
 
-    static int within(String name, long value, int min, int max) {
+    public static int within(String name, long value, int min, int max) {
         if (value < min || value > max) {
             throw invalid(name + " must be " + min + " to " + max + ", got " + Long.toUnsignedString(value));
         }
         return (int) value;
     }
 
-    static Optional<String> optional(String value) {
+    public static Optional<String> optional(String value) {
         return value.isEmpty() ? Optional.empty() : Optional.of(value);
     }
 
-    static List<List<RouteHint>> routeHints(List<lnhub.ops.lnrpc.RouteHint> hints) {
+    public static List<List<RouteHint>> routeHints(List<lnhub.ops.lnrpc.RouteHint> hints) {
         return hints.stream().map(path -> path.getHopHintsList().stream()
                 .map(hop -> new RouteHint(publicKey("node_id", hop.getNodeId()), new ShortChannelId(hop.getChanId()),
                         Integer.toUnsignedLong(hop.getFeeBaseMsat()),
@@ -239,11 +206,11 @@ final class Requests {
     }
 
     /** Splits "host:port" or "[IPv6]:port"; without a port it is the Lightning Network's own, 9735. */
-    static String[] hostAndPort(String pasted) {
+    public static String[] hostAndPort(String pasted) {
         return hostAndPort(pasted, 9735);
     }
 
-    static String[] hostAndPort(String pasted, int usualPort) {
+    public static String[] hostAndPort(String pasted, int usualPort) {
         String address = PastedText.strip(pasted);
         int colon = address.lastIndexOf(':');
         boolean bareIpv6 = address.indexOf(':') != colon && !address.startsWith("[");
@@ -253,7 +220,7 @@ final class Requests {
         return new String[] {unbracketed(address.substring(0, colon)), address.substring(colon + 1)};
     }
 
-    static int port(String text) {
+    public static int port(String text) {
         if (!text.matches("[0-9]{1,5}")) {
             throw invalid("port must be 1 to 65535, got \"" + text + "\"");
         }

@@ -16,13 +16,14 @@ import lnhub.ops.access.RootKeys;
  * Ends the open calls of a macaroon that is revoked: its streams, and calls whose request it still holds back. A single
  * request that is being carried out is answered.
  */
-final class RevokedCalls implements ServerInterceptor {
-    static final Status REVOKED = Status.UNAUTHENTICATED.withDescription("the macaroon of this call was revoked; a"
+public final class RevokedCalls implements ServerInterceptor {
+    public static final Status REVOKED = Status.UNAUTHENTICATED.withDescription(
+            "the macaroon of this call was revoked; a"
             + " payment, opening or close that the call has begun goes on");
 
     private final Map<RefusingListener<?, ?>, Grant> open = new ConcurrentHashMap<>();
 
-    RevokedCalls(RootKeys keys) {
+    public RevokedCalls(RootKeys keys) {
         keys.afterEachRead(() -> open.forEach(RevokedCalls::endIfRevoked));
     }
 

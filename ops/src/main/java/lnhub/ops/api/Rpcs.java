@@ -23,6 +23,14 @@ import java.util.function.Function;
 public final class Rpcs {
     private final Map<String, ServerServiceDefinition.Builder> services = new LinkedHashMap<>();
 
+    public static Rpcs of(RpcService... subjects) {
+        Rpcs rpcs = new Rpcs();
+        for (RpcService subject : subjects) {
+            subject.register(rpcs);
+        }
+        return rpcs;
+    }
+
     /** One request, and one response later. */
     public <Q, A> Rpcs unary(MethodDescriptor<Q, A> rpc, Function<Q, CompletionStage<A>> method) {
         return streaming(rpc, (request, caller) ->

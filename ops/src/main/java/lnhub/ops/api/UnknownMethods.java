@@ -30,9 +30,9 @@ import lnhub.ops.walletrpc.WalletKitGrpc;
 import lnhub.ops.wtclientrpc.WatchtowerClientGrpc;
 
 /** Answers calls to what does not exist in the words of grpc-go, since clients of lnd tell versions apart by them. */
-final class UnknownMethods extends HandlerRegistry {
+public final class UnknownMethods extends HandlerRegistry {
     /** All that there are. */
-    static final List<ServiceDescriptor> SERVICES = List.of(LightningGrpc.getServiceDescriptor(),
+    public static final List<ServiceDescriptor> SERVICES = List.of(LightningGrpc.getServiceDescriptor(),
             StateGrpc.getServiceDescriptor(), RouterGrpc.getServiceDescriptor(),
             VersionerGrpc.getServiceDescriptor(), InvoicesGrpc.getServiceDescriptor(),
             WalletKitGrpc.getServiceDescriptor(), ChainNotifierGrpc.getServiceDescriptor(),

@@ -22,6 +22,6 @@ public interface Upgrades {
     /** Of the process with that address among the node's members, if it is known by now. Never blocks. */
     Optional<Running> running(NodeMember member);
 
-    /** Fails with {@link lnhub.actors.api.NodeApi.Refused} while processes of two releases run. */
+    /** Fails with {@link lnhub.actors.api.Refused} while processes of two releases run. */
     CompletionStage<Commit> commit();
 }

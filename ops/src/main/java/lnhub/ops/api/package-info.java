@@ -1,6 +1,2 @@
-/**
- * The gRPC API in lnd's dialect: services that translate between the generated messages and
- * {@link lnhub.actors.api.NodeApi}. Nothing is decided here that the node could decide; what a request asks for and we
- * cannot honour is refused by name rather than ignored.
- */
+/** The gRPC server with its guards, and what all services share. The services are in {@code lnhub.ops.service}. */
 package lnhub.ops.api;

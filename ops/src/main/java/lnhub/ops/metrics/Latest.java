@@ -1,6 +1,7 @@
 package lnhub.ops.metrics;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -22,7 +23,7 @@ final class Latest<T> {
     /** Asks anew. Empty before the first answer, and when the last question has failed. */
     Optional<T> get() {
         if (asked.compareAndSet(false, true)) {
-            question.get().whenComplete((next, failure) -> {
+            CompletableFuture.completedStage(null).thenCompose(_ -> question.get()).whenComplete((next, failure) -> {
                 if (failure != null) {
                     LOG.debug("a figure is not known", failure);
                 }

@@ -5,9 +5,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import lnhub.actors.api.FiguresApi.Figures;
-import lnhub.actors.api.NodeApi.WalletBalance;
 import lnhub.actors.api.NodeMember;
 import lnhub.actors.api.TowerApi;
+import lnhub.actors.api.WalletBalance;
 import lnhub.ops.page.DatabaseCheck;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 

@@ -13,9 +13,9 @@ import lnhub.actors.api.FiguresApi.Figures;
 import lnhub.actors.api.FiguresApi.Held;
 import lnhub.actors.api.FiguresApi.JournalFigures;
 import lnhub.actors.api.FiguresApi.Sum;
-import lnhub.actors.api.NodeApi.WalletBalance;
 import lnhub.actors.api.NodeMember;
 import lnhub.actors.api.TowerApi;
+import lnhub.actors.api.WalletBalance;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.channel.enforcement.PendingClaim.WaitsFor;
 

@@ -8,13 +8,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import lnhub.actors.api.NodeApi.Channel;
-import lnhub.actors.api.NodeApi.Htlc;
-import lnhub.actors.api.NodeApi.NodeInfo;
-import lnhub.actors.api.NodeApi.PendingChannel;
-import lnhub.actors.api.NodeApi.WalletBalance;
+import lnhub.actors.api.Channel;
+import lnhub.actors.api.Htlc;
+import lnhub.actors.api.NodeInfo;
 import lnhub.actors.api.NodeMember;
+import lnhub.actors.api.PendingChannel;
 import lnhub.actors.api.TowerApi;
+import lnhub.actors.api.WalletBalance;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 
 /** Whether everything is well, and if not, what somebody should do about it. */

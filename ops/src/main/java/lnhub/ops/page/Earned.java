@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import lnhub.actors.api.BooksApi;
-import lnhub.actors.api.NodeApi;
+import lnhub.actors.api.Channel;
 import lnhub.protocol.books.Account;
 import lnhub.protocol.transactions.OutPoint;
 
@@ -29,11 +29,11 @@ public record Earned(BooksApi.Report report, Map<OutPoint, Account> accounts) {
         return new Earned(report, accounts);
     }
 
-    public Optional<Account> account(NodeApi.Channel channel) {
+    public Optional<Account> account(Channel channel) {
         return Optional.ofNullable(accounts.get(channel.channelPoint()));
     }
 
-    public BooksApi.Figures of(NodeApi.Channel channel) {
+    public BooksApi.Figures of(Channel channel) {
         return account(channel).map(report::of).orElse(BooksApi.Figures.ZERO);
     }
 }

@@ -13,8 +13,8 @@ import lnhub.actors.api.HtlcEvent;
 import lnhub.actors.api.HtlcEvent.Cause;
 import lnhub.actors.api.HtlcEvent.Htlc;
 import lnhub.actors.api.HtlcEvent.What;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 
 /**
  * Counts what becomes of HTLCs, in all processes of the node, while somebody looks. Some minutes after the last look it

@@ -22,6 +22,7 @@ import lnhub.ops.lnrpc.ChannelAcceptRequest;
 import lnhub.ops.lnrpc.ChannelAcceptResponse;
 import lnhub.ops.lnrpc.CommitmentType;
 import lnhub.ops.lnrpc.LightningGrpc;
+import lnhub.ops.service.funding.FundingService;
 import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
@@ -52,7 +53,9 @@ class ChannelAcceptorTest {
     @BeforeEach
     void connect(@TempDir Path folder) throws Exception {
         hub = new TestHub(folder);
-        server = TestAccess.serve(hub.api, folder);
+        server = TestAccess.serve(Rpcs.of(
+                new FundingService(hub.openings, hub.fundingCalls, hub.services.channels().acceptors(),
+                        new Feerates(hub.walletQueries), new OpenStreams())), folder);
         channel = TestAccess.channel(server.address(), ClientAccess.of(folder));
         responses = LightningGrpc.newStub(channel).channelAcceptor(new StreamObserver<>() {
             @Override

@@ -3,10 +3,13 @@ package lnhub.ops.api;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.nio.file.Path;
+import lnhub.actors.rpc.AliasQueries;
 import lnhub.actors.rpc.HubFixture;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ClientAccess;
 import lnhub.ops.lnrpc.LightningGrpc;
+import lnhub.ops.service.backup.BackupService;
+import lnhub.ops.service.channels.ChannelService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +22,10 @@ abstract class ChannelApiFixture extends HubFixture {
 
     @BeforeEach
     void serve(@TempDir Path folder) throws IOException {
-        server = TestAccess.serve(hub.api, folder);
+        server = TestAccess.serve(Rpcs.of(
+                new ChannelService(hub.nodeQueries, hub.channelQueries, hub.pendingChannels, hub.closeCalls,
+                        new AliasQueries(hub.services), new Feerates(hub.walletQueries), new OpenStreams()),
+                new BackupService(hub.backups, new OpenStreams())), folder);
         connection = TestAccess.channel(server.address(), ClientAccess.of(folder));
         lightning = LightningGrpc.newBlockingStub(connection);
     }

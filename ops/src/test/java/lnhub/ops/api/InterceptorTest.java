@@ -18,6 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.rpc.AliasQueries;
 import lnhub.actors.rpc.TestHub;
 import lnhub.actors.rpc.TestStates;
 import lnhub.ops.TestAccess;
@@ -28,6 +29,7 @@ import lnhub.ops.routerrpc.ForwardHtlcInterceptRequest;
 import lnhub.ops.routerrpc.ForwardHtlcInterceptResponse;
 import lnhub.ops.routerrpc.ResolveHoldForwardAction;
 import lnhub.ops.routerrpc.RouterGrpc;
+import lnhub.ops.service.forwarding.ForwardingService;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.channel.commitment.Origin;
@@ -73,7 +75,9 @@ class InterceptorTest {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         hub = new TestHub(folder);
-        server = TestAccess.serve(hub.api, folder);
+        server = TestAccess.serve(Rpcs.of(
+                new ForwardingService(new AliasQueries(hub.services), hub.history, hub.interceptor, new OpenStreams())),
+                        folder);
         channel = TestAccess.channel(server.address(), ClientAccess.of(folder));
     }
 

@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.rpc.AliasQueries;
 import lnhub.actors.rpc.TestHub;
 import lnhub.actors.rpc.TestStates;
 import lnhub.ops.TestAccess;
@@ -17,6 +18,11 @@ import lnhub.ops.lnrpc.CloseChannelRequest;
 import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.OpenChannelRequest;
 import lnhub.ops.lnrpc.SendCoinsRequest;
+import lnhub.ops.service.channels.ChannelService;
+import lnhub.ops.service.funding.FundingService;
+import lnhub.ops.service.wallet.PsbtService;
+import lnhub.ops.service.wallet.TransactionService;
+import lnhub.ops.service.wallet.WalletService;
 import lnhub.ops.walletrpc.BumpForceCloseFeeRequest;
 import lnhub.ops.walletrpc.EstimateFeeRequest;
 import lnhub.ops.walletrpc.FundPsbtRequest;
@@ -58,7 +64,15 @@ class MissingEstimatesTest {
     void start(@TempDir Path folder) throws Exception {
         hub = new TestHub(folder);
         hub.view.feeRatesAreOld();
-        server = TestAccess.serve(hub.api, folder);
+        server = TestAccess.serve(Rpcs.of(
+                new ChannelService(hub.nodeQueries, hub.channelQueries, hub.pendingChannels, hub.closeCalls,
+                        new AliasQueries(hub.services), new Feerates(hub.walletQueries), new OpenStreams()),
+                new FundingService(hub.openings, hub.fundingCalls, hub.services.channels().acceptors(),
+                        new Feerates(hub.walletQueries), new OpenStreams()),
+                new WalletService(hub.walletQueries, hub.walletCalls, new Feerates(hub.walletQueries)),
+                new TransactionService(hub.walletQueries, hub.walletCalls, hub.transactions,
+                        new Feerates(hub.walletQueries), new OpenStreams()),
+                new PsbtService(hub.psbts, new Feerates(hub.walletQueries))), folder);
         channel = TestAccess.channel(server.address(), ClientAccess.of(folder));
         lightning = LightningGrpc.newBlockingStub(channel);
         wallet = WalletKitGrpc.newBlockingStub(channel);

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.peer.TestConnection;
+import lnhub.actors.rpc.AliasQueries;
 import lnhub.actors.rpc.TestHub;
 import lnhub.actors.rpc.TestStates;
 import lnhub.ops.TestAccess;
@@ -20,6 +21,10 @@ import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.ListAliasesRequest;
 import lnhub.ops.lnrpc.ListPeersRequest;
 import lnhub.ops.lnrpc.NodeInfoRequest;
+import lnhub.ops.service.channels.ChannelService;
+import lnhub.ops.service.graph.GraphService;
+import lnhub.ops.service.node.NodeService;
+import lnhub.ops.service.peers.PeerService;
 import lnhub.ops.verrpc.Version;
 import lnhub.ops.verrpc.VersionRequest;
 import lnhub.ops.verrpc.VersionerGrpc;
@@ -62,7 +67,12 @@ class NetworkApiTest {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         hub = new TestHub(folder);
-        server = TestAccess.serve(hub.api, folder);
+        server = TestAccess.serve(Rpcs.of(
+                new GraphService(hub.graphQueries, new OpenStreams()),
+                new PeerService(hub.peerCalls, hub.portrait, new OpenStreams()),
+                new ChannelService(hub.nodeQueries, hub.channelQueries, hub.pendingChannels, hub.closeCalls,
+                        new AliasQueries(hub.services), new Feerates(hub.walletQueries), new OpenStreams()),
+                new NodeService(hub.nodeQueries, null, null, TestAccess.PROCESS, null)), folder);
         channel = TestAccess.channel(server.address(), ClientAccess.of(folder));
         lightning = LightningGrpc.newBlockingStub(channel);
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Updates;
 import lnhub.ops.lnrpc.Payment;
 import lnhub.ops.routerrpc.RouterGrpc;
 import lnhub.ops.routerrpc.TrackPaymentsRequest;

@@ -22,21 +22,24 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import lnhub.actors.api.BooksApi;
+import lnhub.actors.api.Channel;
 import lnhub.actors.api.FeeApi;
+import lnhub.actors.api.FeeRates;
+import lnhub.actors.api.Forward;
+import lnhub.actors.api.GraphEdge;
 import lnhub.actors.api.HtlcEvent;
-import lnhub.actors.api.NetworkApi;
-import lnhub.actors.api.NodeApi.Channel;
-import lnhub.actors.api.NodeApi.Forward;
-import lnhub.actors.api.NodeApi.GraphEdge;
-import lnhub.actors.api.NodeApi.Policy;
-import lnhub.actors.api.NodeApi.Subscription;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Policy;
 import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.RoutingApi;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.page.SampleNode;
+import lnhub.ops.service.node.MacaroonCalls;
+import lnhub.ops.service.page.PageService;
+import lnhub.ops.service.page.PageSources;
 import lnhub.protocol.books.Account;
 import lnhub.protocol.books.ChannelLabel;
 import lnhub.protocol.books.Totals;
@@ -74,16 +77,17 @@ public final class SamplePage {
         ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids());
         Rpcs rpcs = new Rpcs().unary(LightningGrpc.getBakeMacaroonMethod(),
                 new MacaroonCalls(access, TestAccess.PROCESS.upgrades())::bake);
+        new PageService(sources(), TestAccess.PROCESS).register(rpcs);
         return ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT,
-                List.of(rpcs.services().getFirst(), new PageService(sources(), TestAccess.PROCESS).bindService()),
+                rpcs.services(),
                 access);
     }
 
-    void publish(HtlcEvent event) {
+    public void publish(HtlcEvent event) {
         subscribers.forEach(subscriber -> subscriber.next(event));
     }
 
-    PageSources sources() {
+    public PageSources sources() {
         return new PageSources(new PageSources.Node(now(SampleNode.info(true)), now(SampleNode.MEMBERS),
                 now(SampleNode.WALLET), now(channels), now(SampleNode.PENDING), now(SampleNode.TOWERS)),
                 graph(), forwards(), new PageSources.Books(this::report, SamplePage::totalsSince, SamplePage::days),
@@ -99,7 +103,7 @@ public final class SamplePage {
         return new PageSources.Graph(ids -> ids.contains(SCID) ? Map.of(SCID, peerAlias) : Map.of(),
                 () -> IntStream.range(0, channels.size()).boxed().collect(Collectors.toMap(
                         n -> channels.get(n).shortChannelId().orElseThrow(),
-                        n -> new NetworkApi.FeeRates(520 + n, OptionalLong.of(2_000 - n), n % 7 == 6))),
+                        n -> new FeeRates(520 + n, OptionalLong.of(2_000 - n), n % 7 == 6))),
                 funding -> completedFuture(new GraphEdge(SCID, Optional.of(funding), SampleNode.ID, PEER, 1_000_000,
                         Optional.of(ours), Optional.empty())));
     }

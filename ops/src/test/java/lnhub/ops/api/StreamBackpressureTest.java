@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicBoolean;
-import lnhub.actors.api.NodeApi.Updates;
+import lnhub.actors.api.Updates;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ClientAccess;
 import lnhub.ops.lnrpc.Invoice;

@@ -32,6 +32,7 @@ import lnhub.ops.access.ClientAccess;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.hubrpc.HubGrpc;
 import lnhub.ops.lnrpc.LightningGrpc;
+import lnhub.ops.service.node.MacaroonCalls;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import lnhub.node.sandbox.demo.SimulatedNetwork.Fault;
 import lnhub.node.sandbox.processes.Await;
 import lnhub.ops.access.KeyIds;

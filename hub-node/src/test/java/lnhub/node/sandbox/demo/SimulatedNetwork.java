@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import lnhub.ops.lnrpc.ForwardingEvent;
 import lnhub.ops.lnrpc.Payment;
 import lnhub.ops.lnrpc.PaymentFailureReason;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import lnhub.actors.api.NodeApi.Refused;
+import lnhub.actors.api.Refused;
 import lnhub.node.sandbox.demo.SimulatedNetwork.Fault;
 import lnhub.node.sandbox.demo.SimulatedNetwork.Link;
 import lnhub.ops.api.Rpcs;

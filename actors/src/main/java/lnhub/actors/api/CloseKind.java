@@ -1,0 +1,4 @@
+package lnhub.actors.api;
+
+/** How a channel was closed. */
+public enum CloseKind { COOPERATIVE, LOCAL_FORCE, REMOTE_FORCE, BREACH, FUNDING_CANCELED }

@@ -1,0 +1,3 @@
+package lnhub.actors.api;
+
+public enum InvoiceState { OPEN, ACCEPTED, SETTLED, CANCELED }

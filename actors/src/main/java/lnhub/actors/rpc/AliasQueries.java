@@ -1,0 +1,33 @@
+package lnhub.actors.rpc;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.services.ApiServices;
+import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.units.VisibleText;
+import lnhub.routing.graph.Graph;
+import lnhub.routing.graph.Node;
+
+/** What the peers of our channels call themselves, as far as gossip has told. */
+public final class AliasQueries {
+    private final ApiServices services;
+
+    public AliasQueries(ApiServices services) {
+        this.services = services;
+    }
+
+    public Map<ShortChannelId, String> peerAliases(Set<ShortChannelId> channels) {
+        Graph graph = services.network().graph().get();
+        Map<ShortChannelId, String> aliases = new HashMap<>();
+        for (ShortChannelId channel : channels) {
+            services.channels().all().get(channel).map(NodeChannel::peer)
+                    .or(() -> graph.channel(channel).map(known ->
+                            RouteQueries.other(known, services.facts().nodeId())))
+                    .flatMap(graph::node).flatMap(Node::announcement)
+                    .ifPresent(told -> aliases.put(channel, VisibleText.alias(told.alias())));
+        }
+        return aliases;
+    }
+}

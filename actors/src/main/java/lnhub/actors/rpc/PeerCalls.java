@@ -1,0 +1,161 @@
+package lnhub.actors.rpc;
+
+import akka.actor.typed.javadsl.AskPattern;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import lnhub.actors.StageFailure;
+import lnhub.actors.api.Peer;
+import lnhub.actors.api.PeerEvent;
+import lnhub.actors.api.PeerMessage;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
+import lnhub.actors.directory.ChannelSummary;
+import lnhub.actors.directory.ShownConnection;
+import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.services.ApiServices;
+import lnhub.actors.services.Refusals;
+import lnhub.persistence.tables.PermanentPeerTable;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.wire.Features;
+
+/** Lists, connects and disconnects peers, and exchanges custom messages with them. */
+public final class PeerCalls {
+    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
+
+    private final ApiServices services;
+
+    public PeerCalls(ApiServices services) {
+        this.services = services;
+    }
+
+    public CompletionStage<List<Peer>> peers() {
+        return services.channels().members().summaries()
+                .thenCombine(services.channels().members().connections(), this::peers)
+                .thenCompose(peers -> peers);
+    }
+
+    private CompletionStage<List<Peer>> peers(List<ChannelSummary> channels, List<ShownConnection> connections) {
+        Map<PublicKey, List<ChannelSummary>> channelsOf = channels.stream()
+                .filter(channel -> channel.peer().isPresent())
+                .collect(Collectors.groupingBy(channel -> channel.peer().get()));
+        Map<PublicKey, List<ShownConnection>> connectionsOf = connections.stream()
+                .collect(Collectors.groupingBy(ShownConnection::nodeId, TreeMap::new, Collectors.toList()));
+        List<CompletableFuture<Optional<Peer>>> asked = connectionsOf.entrySet().stream()
+                .map(peer -> peer(peer.getKey(), peer.getValue(), channelsOf.getOrDefault(peer.getKey(), List.of()))
+                        .toCompletableFuture()).toList();
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenApply(all -> asked.stream()
+                .flatMap(peer -> peer.join().stream()).toList());
+    }
+
+    private CompletionStage<Optional<Peer>> peer(PublicKey nodeId, List<ShownConnection> connections,
+            List<ChannelSummary> channels) {
+        return AskPattern.ask(services.channels().peers().apply(nodeId), PeerCommand.Query::new, ANSWER_WITHIN,
+                services.system().scheduler()).thenApply(status -> status.connected()
+                        ? Optional.of(peer(current(connections, status), status, channels)) : Optional.empty());
+    }
+
+    private static Peer peer(ShownConnection connection, PeerCommand.Status status, List<ChannelSummary> channels) {
+        long sentMsat = channels.stream().mapToLong(ChannelSummary::sentMsat).sum();
+        long receivedMsat = channels.stream().mapToLong(ChannelSummary::receivedMsat).sum();
+        return new Peer(connection.nodeId(), connection.remote().host(), connection.remote().port(),
+                connection.incoming(), connection.bytesSent(), connection.bytesReceived(), sentMsat / 1000,
+                receivedMsat / 1000, connection.ping(), status.reconnects(),
+                status.features().orElse(Features.EMPTY));
+    }
+
+    /** While one connection replaces another there are both, maybe in two processes: the entity knows which is used. */
+    private static ShownConnection current(List<ShownConnection> connections, PeerCommand.Status status) {
+        return connections.stream().filter(connection -> connection.incoming() == status.incoming()
+                && status.address().map(connection.remote()::equals).orElse(false)).findFirst()
+                .orElse(connections.getLast());
+    }
+
+    public CompletionStage<Void> connect(PublicKey nodeId, String host, int port, Duration timeout, boolean permanent) {
+        Refusals.check(!nodeId.equals(services.facts().nodeId()), "this is the node's own id");
+        Refusals.check(!host.isBlank() && host.length() <= 255, "host must be 1 to 255 characters");
+        Refusals.within("port", port, 1, 65_535);
+        Refusals.check(timeout.isPositive(), "timeout must be positive");
+        if (!permanent) {
+            return dial(nodeId, host, port, timeout, "");
+        }
+        Refusals.check(host.matches("[!-~]+"), "host must be ASCII, without spaces");
+        PermanentPeerTable.Row peer = new PermanentPeerTable.Row(nodeId, host, port);
+        return services.tables().ask(() -> services.tables().permanentPeers().put(peer)).thenCompose(stored -> {
+            if (!stored) {
+                throw new Refused(Refused.Code.RESOURCE_EXHAUSTED, "there are " + PermanentPeerTable.MAX_ROWS
+                        + " permanent peers already: disconnect some, or connect without perm");
+            }
+            return dial(nodeId, host, port, timeout, "; it is a permanent peer until you disconnect it");
+        });
+    }
+
+    /** @param note ends the text of a refusal */
+    private CompletionStage<Void> dial(PublicKey nodeId, String host, int port, Duration timeout, String note) {
+        CompletionStage<PeerCommand.Answer> answer = AskPattern.ask(services.channels().peers().apply(nodeId),
+                replyTo -> new PeerCommand.Connect(new PeerCommand.Address(host, port), replyTo), timeout,
+                services.system().scheduler());
+        return answer.handle((done, failure) -> {
+            if (failure != null) {
+                throw StageFailure.cause(failure) instanceof TimeoutException
+                        ? new Refused(Refused.Code.DEADLINE_EXCEEDED, "no connection to " + nodeId + " at " + host + ":"
+                                + port + " within " + timeout.toSeconds() + " s" + note)
+                        : new CompletionException(failure);
+            }
+            return connected(nodeId, done, note);
+        });
+    }
+
+    private static Void connected(PublicKey nodeId, PeerCommand.Answer answer, String note) {
+        return switch (answer) {
+            case PeerCommand.Answer.Done done -> null;
+            case PeerCommand.Answer.AlreadyConnected already ->
+                    throw new Refused(Refused.Code.ALREADY_EXISTS, "already connected to peer " + nodeId + note);
+            case PeerCommand.Answer.Failure failure ->
+                    throw Refusals.unavailable("peer " + nodeId + " cannot be reached: " + failure.reason() + note);
+        };
+    }
+
+    public CompletionStage<Void> disconnect(PublicKey nodeId) {
+        CompletionStage<PeerCommand.Answer> answer = AskPattern.ask(services.channels().peers().apply(nodeId),
+                PeerCommand.Disconnect::new, ANSWER_WITHIN, services.system().scheduler());
+        CompletionStage<Boolean> removed =
+                services.tables().ask(() -> services.tables().permanentPeers().remove(nodeId));
+        return answer.thenCombine(removed, (done, wasPermanent) -> {
+            if (done instanceof PeerCommand.Answer.Failure failure && !wasPermanent) {
+                throw Refusals.precondition("unable to disconnect peer " + nodeId + ": " + failure.reason());
+            }
+            return null;
+        });
+    }
+
+    public Subscription events(Updates<PeerEvent> updates) {
+        return services.news().peers().map(peer -> new PeerEvent(peer.nodeId(),
+                peer.online())).listen(updates::next)::run;
+    }
+
+    public CompletionStage<Void> send(PeerMessage message) {
+        Refusals.within("type", message.type(), PeerMessage.FIRST_TYPE, 0xFFFF);
+        Refusals.within("the number of bytes in data", message.data().length(), 0, PeerMessage.MAX_BYTES);
+        return AskPattern.ask(services.channels().peers().apply(message.peer()), PeerCommand.Query::new,
+                ANSWER_WITHIN, services.system().scheduler()).thenApply(status -> {
+                    if (!status.connected()) {
+                        throw Refusals.notFound("peer is not connected");
+                    }
+                    services.news().plugins().say().accept(message);
+                    return null;
+                });
+    }
+
+    public Subscription messages(Updates<PeerMessage> messages) {
+        return services.news().plugins().heard().listen(new HeardMessages(messages)::heard)::run;
+    }
+}

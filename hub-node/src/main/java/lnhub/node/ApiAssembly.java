@@ -1,0 +1,158 @@
+package lnhub.node;
+
+import io.grpc.ServerServiceDefinition;
+import java.util.List;
+import lnhub.actors.api.BooksApi;
+import lnhub.actors.api.ChannelBackupApi;
+import lnhub.actors.api.PsbtApi;
+import lnhub.actors.api.RoutingApi;
+import lnhub.actors.api.TowerApi;
+import lnhub.actors.api.TransactionApi;
+import lnhub.actors.fees.Payer;
+import lnhub.actors.funding.FundingAddresses;
+import lnhub.actors.funding.FundingCalls;
+import lnhub.actors.funding.OpeningCalls;
+import lnhub.actors.funding.PsbtCalls;
+import lnhub.actors.funding.SpliceCalls;
+import lnhub.actors.node.NodeActors;
+import lnhub.actors.node.ReserveCpfp;
+import lnhub.actors.rpc.AliasQueries;
+import lnhub.actors.rpc.BlockQueries;
+import lnhub.actors.rpc.ChainLookout;
+import lnhub.actors.rpc.ChannelQueries;
+import lnhub.actors.rpc.CloseCalls;
+import lnhub.actors.rpc.FeeRateQueries;
+import lnhub.actors.rpc.GraphQueries;
+import lnhub.actors.rpc.HistoryQueries;
+import lnhub.actors.rpc.InterceptorCalls;
+import lnhub.actors.rpc.InvoiceCalls;
+import lnhub.actors.rpc.MemberQueries;
+import lnhub.actors.rpc.NodeQueries;
+import lnhub.actors.rpc.PaymentCalls;
+import lnhub.actors.rpc.PeerCalls;
+import lnhub.actors.rpc.PendingChannelQueries;
+import lnhub.actors.rpc.PolicyCalls;
+import lnhub.actors.rpc.ProcessFigures;
+import lnhub.actors.rpc.RouteQueries;
+import lnhub.actors.rpc.RoutingCalls;
+import lnhub.actors.rpc.SignerCalls;
+import lnhub.actors.rpc.TransactionCalls;
+import lnhub.actors.rpc.WalletCalls;
+import lnhub.actors.rpc.WalletQueries;
+import lnhub.actors.services.ApiServices;
+import lnhub.ops.access.ServerAccess;
+import lnhub.ops.api.Feerates;
+import lnhub.ops.api.OpenStreams;
+import lnhub.ops.api.ProcessControl;
+import lnhub.ops.api.Rpcs;
+import lnhub.ops.metrics.HubMetrics;
+import lnhub.ops.metrics.MetricSources;
+import lnhub.ops.service.backup.BackupService;
+import lnhub.ops.service.books.BooksService;
+import lnhub.ops.service.chain.ChainService;
+import lnhub.ops.service.channels.ChannelService;
+import lnhub.ops.service.channels.SpliceService;
+import lnhub.ops.service.channels.SweepService;
+import lnhub.ops.service.fees.FeeService;
+import lnhub.ops.service.forwarding.ForwardingService;
+import lnhub.ops.service.forwarding.PolicyService;
+import lnhub.ops.service.funding.FundingService;
+import lnhub.ops.service.graph.GraphService;
+import lnhub.ops.service.invoices.InvoiceService;
+import lnhub.ops.service.invoices.OfferService;
+import lnhub.ops.service.node.MacaroonCalls;
+import lnhub.ops.service.node.MacaroonService;
+import lnhub.ops.service.node.NodeService;
+import lnhub.ops.service.node.StateService;
+import lnhub.ops.service.page.PageService;
+import lnhub.ops.service.page.PageSources;
+import lnhub.ops.service.peers.PeerService;
+import lnhub.ops.service.router.MissionControlService;
+import lnhub.ops.service.router.PaymentService;
+import lnhub.ops.service.router.RouteService;
+import lnhub.ops.service.signer.SignerService;
+import lnhub.ops.service.wallet.PsbtService;
+import lnhub.ops.service.wallet.TransactionService;
+import lnhub.ops.service.wallet.WalletService;
+import lnhub.ops.service.watchtowers.WatchtowerService;
+
+/** Gives each service of the API its queries, and starts what uses the same queries inside the node. */
+final class ApiAssembly implements AutoCloseable {
+    private final HubMetrics metrics;
+    private final Rpcs rpcs;
+
+    ApiAssembly(NodeActors actors, ApiServices node, ChannelBackupApi backups, TowerApi towers, ServerAccess access,
+            ProcessControl process) {
+        NodeQueries nodeQueries = new NodeQueries(node);
+        MemberQueries members = new MemberQueries(node);
+        ChannelQueries channels = new ChannelQueries(node);
+        PendingChannelQueries pendingChannels = new PendingChannelQueries(node);
+        AliasQueries aliases = new AliasQueries(node);
+        HistoryQueries history = new HistoryQueries(node);
+        GraphQueries graph = new GraphQueries(node);
+        ProcessFigures figures = new ProcessFigures(node);
+        BooksApi books = actors.startBooks(node);
+        OpenStreams streams = new OpenStreams();
+
+        FundingAddresses addresses = new FundingAddresses();
+        WalletQueries wallet = new WalletQueries(node);
+        WalletCalls walletCalls = new WalletCalls(node, addresses);
+        PsbtApi psbts = new PsbtCalls(node);
+        TransactionApi transactions = new TransactionCalls(node, wallet, psbts, addresses);
+        Feerates feerates = new Feerates(wallet);
+        new ReserveCpfp(node, transactions).start();
+
+        InvoiceCalls invoices = new InvoiceCalls(node);
+        PaymentCalls payments = new PaymentCalls(node);
+        RouteQueries routes = new RouteQueries(node);
+        RoutingApi routing = new RoutingCalls(node, routes);
+        actors.startFeeEngine(new Payer(invoices::add, payments::send, payments::track));
+
+        metrics = new HubMetrics(new MetricSources(figures::now, figures::claims, feerates::minimum,
+                walletCalls::balance, members::list, towers::stats, process.databaseChecks()));
+        PageSources page = new PageSources(new PageSources.Node(nodeQueries::info, members::list, walletCalls::balance,
+                channels::open, pendingChannels::pending, towers::stats),
+                new PageSources.Graph(aliases::peerAliases, new FeeRateQueries(node)::feeRates, graph::channel),
+                new PageSources.Forwards(history::htlcs, history::latest, history::failures),
+                new PageSources.Books(books::report, books::totalsSince, books::days),
+                new PageSources.Fees(node.fees()::overview, node.fees()::samples));
+        rpcs = Rpcs.of(new StateService(),
+                new NodeService(nodeQueries, members, metrics, process, node.stop()::get),
+                new MacaroonService(new MacaroonCalls(access, process.upgrades())),
+                new ChannelService(nodeQueries, channels, pendingChannels, new CloseCalls(node), aliases, feerates,
+                        streams),
+                new SweepService(nodeQueries, pendingChannels, feerates),
+                new SpliceService(new SpliceCalls(node, psbts)),
+                new BackupService(backups, streams),
+                new FundingService(new OpeningCalls(node), new FundingCalls(node, psbts, addresses),
+                        node.channels().acceptors(), feerates, streams),
+                new WalletService(wallet, walletCalls, feerates),
+                new TransactionService(wallet, walletCalls, transactions, feerates, streams),
+                new PsbtService(psbts, feerates),
+                new ChainService(new BlockQueries(node), new ChainLookout(node), streams),
+                // Some tools follow every open invoice by a stream, so those streams have a limit of their own.
+                new InvoiceService(invoices, node.ledger(), streams, new OpenStreams()),
+                new OfferService(node.offers()),
+                new PaymentService(payments, node.ledger(), routing, streams),
+                new RouteService(invoices, routes, routing),
+                new MissionControlService(node.experience()),
+                new GraphService(graph, streams),
+                new PeerService(new PeerCalls(node), node.network().portrait(), streams),
+                new ForwardingService(aliases, history, new InterceptorCalls(node), streams),
+                new PolicyService(new PolicyCalls(node)),
+                new FeeService(aliases, node.fees()),
+                new BooksService(books),
+                new SignerService(nodeQueries, new SignerCalls(node, actors.keys())),
+                new WatchtowerService(towers),
+                new PageService(page, process));
+    }
+
+    List<ServerServiceDefinition> services() {
+        return rpcs.services();
+    }
+
+    @Override
+    public void close() {
+        metrics.close();
+    }
+}

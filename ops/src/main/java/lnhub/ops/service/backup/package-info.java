@@ -1,0 +1,2 @@
+/** The RPCs for static channel backups. */
+package lnhub.ops.service.backup;

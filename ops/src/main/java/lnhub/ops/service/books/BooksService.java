@@ -1,0 +1,116 @@
+package lnhub.ops.service.books;
+
+import io.grpc.stub.StreamObserver;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.api.BooksApi;
+import lnhub.actors.services.Refusals;
+import lnhub.ops.api.Answers;
+import lnhub.ops.api.Requests;
+import lnhub.ops.api.RpcService;
+import lnhub.ops.api.Rpcs;
+import lnhub.ops.hubrpc.BooksGrpc;
+import lnhub.ops.hubrpc.BooksReportRequest;
+import lnhub.ops.hubrpc.BooksReportResponse;
+import lnhub.ops.hubrpc.CheckBooksRequest;
+import lnhub.ops.hubrpc.CheckBooksResponse;
+import lnhub.ops.hubrpc.ExportBooksRequest;
+import lnhub.ops.hubrpc.ExportBooksResponse;
+import lnhub.ops.routerrpc.DeleteForwardingHistoryRequest;
+import lnhub.ops.routerrpc.DeleteForwardingHistoryResponse;
+import lnhub.ops.routerrpc.RouterGrpc;
+import lnhub.protocol.units.TimeSpan;
+
+/** The books, and the deletion of old forwards from the history. */
+public final class BooksService implements RpcService {
+    private static final LocalDate LAST_DAY = LocalDate.of(9999, 12, 31);
+    /** A page is named by its first millisecond, plus this bit for {@link BooksApi.Page#summed}. */
+    private static final long SUMMED = 1L << 52;
+
+    private final BooksApi books;
+
+    public BooksService(BooksApi books) {
+        this.books = books;
+    }
+
+    @Override
+    public void register(Rpcs rpcs) {
+        rpcs.streaming(BooksGrpc.getBooksReportMethod(), this::booksReport);
+        rpcs.streaming(BooksGrpc.getExportBooksMethod(), this::exportBooks);
+        rpcs.streaming(BooksGrpc.getCheckBooksMethod(), this::checkBooks);
+        rpcs.streaming(RouterGrpc.getDeleteForwardingHistoryMethod(), this::deleteForwardingHistory);
+    }
+
+    private void booksReport(BooksReportRequest request, StreamObserver<BooksReportResponse> caller) {
+        Answers.one(caller, () -> books.report(date("from", request.getFrom()), date("to", request.getTo())),
+                report -> new BookMessages(report.names()).report(report, request.getByPeer()));
+    }
+
+    private void exportBooks(ExportBooksRequest request, StreamObserver<ExportBooksResponse> caller) {
+        Answers.one(caller, () -> export(request), ExportBooksResponse.Builder::build);
+    }
+
+    private CompletionStage<ExportBooksResponse.Builder> export(ExportBooksRequest request) {
+        long beginMs = midnightMs(date("from", request.getFrom()).orElse(LocalDate.EPOCH));
+        long toMs = midnightMs(date("to", request.getTo()).orElse(LAST_DAY).plusDays(1));
+        Refusals.check(beginMs < toMs, "the period ends before it begins");
+        Refusals.within("page", request.getPage() & ~SUMMED, 0, toMs - 1);
+        long fromMs = Math.max(beginMs, request.getPage() & ~SUMMED);
+        return request.getDaily()
+                ? books.dailySums(fromMs, toMs).thenApply(page -> next(page)
+                        .addAllDays(page.lines().stream().map(new BookMessages(page.names())::day).toList()))
+                : books.entries(fromMs, toMs, (request.getPage() & SUMMED) != 0).thenApply(page -> next(page)
+                        .addAllEntries(page.lines().stream().map(new BookMessages(page.names())::entry).toList()));
+    }
+
+    private static ExportBooksResponse.Builder next(BooksApi.Page<?> page) {
+        return ExportBooksResponse.newBuilder()
+                .setNextPage(page.nextMs().stream().map(ms -> page.summed() ? ms | SUMMED : ms).findAny().orElse(0));
+    }
+
+    private void checkBooks(CheckBooksRequest request, StreamObserver<CheckBooksResponse> caller) {
+        Answers.one(caller, () -> books.check(), check -> new BookMessages(check.names()).check(check));
+    }
+
+    private static long midnightMs(LocalDate date) {
+        return date.atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli();
+    }
+
+    private static Optional<LocalDate> date(String name, String text) {
+        try {
+            Optional<LocalDate> date = Requests.optional(text).map(LocalDate::parse);
+            Refusals.check(date.filter(day -> day.isBefore(LocalDate.EPOCH) || day.isAfter(LAST_DAY)).isEmpty(),
+                    name + " must be in the years 1970 to 9999, got " + text);
+            return date;
+        } catch (DateTimeParseException unreadable) {
+            throw Refusals.invalid(name + " must be a date such as 2026-03-01, got " + text);
+        }
+    }
+
+    private CompletionStage<DeleteForwardingHistoryResponse> deleteForwards(DeleteForwardingHistoryRequest request) {
+        Instant before = switch (request.getTimeSpecCase()) {
+            case DELETE_BEFORE_TIME -> {
+                Refusals.within("delete_before_time", request.getDeleteBeforeTime(), 0, midnightMs(LAST_DAY) / 1000);
+                yield Instant.ofEpochSecond(request.getDeleteBeforeTime());
+            }
+            case DELETE_BEFORE_DURATION -> {
+                String age = request.getDeleteBeforeDuration().strip();
+                Refusals.check(age.startsWith("-"), "delete_before_duration must be negative, as in -30d, got " + age);
+                yield Instant.now().minus(Refusals.read("delete_before_duration", age.substring(1), TimeSpan::parse));
+            }
+            case TIMESPEC_NOT_SET -> throw Refusals.invalid("give delete_before_time or delete_before_duration");
+        };
+        return books.deleteForwards(before).thenApply(deleted -> DeleteForwardingHistoryResponse.newBuilder()
+                .setEventsDeleted(deleted.forwards()).setTotalFeeMsat(deleted.feeMsat())
+                .setStatus("Successfully deleted " + deleted.forwards() + " forwarding events").build());
+    }
+
+    private void deleteForwardingHistory(DeleteForwardingHistoryRequest request,
+            StreamObserver<DeleteForwardingHistoryResponse> caller) {
+        Answers.one(caller, () -> deleteForwards(request), deleted -> deleted);
+    }
+}

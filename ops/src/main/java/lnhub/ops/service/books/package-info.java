@@ -1,0 +1,2 @@
+/** The RPCs of the books. */
+package lnhub.ops.service.books;

@@ -1,0 +1,2 @@
+/** The RPCs for blocks, confirmations and spends. */
+package lnhub.ops.service.chain;

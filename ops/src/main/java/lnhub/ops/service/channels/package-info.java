@@ -1,0 +1,2 @@
+/** The RPCs that list, splice and close channels. */
+package lnhub.ops.service.channels;

@@ -1,0 +1,2 @@
+/** The RPCs of the fee engine. */
+package lnhub.ops.service.fees;

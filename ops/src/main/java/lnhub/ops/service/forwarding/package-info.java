@@ -1,0 +1,2 @@
+/** The RPCs for forwards and forwarding policies. */
+package lnhub.ops.service.forwarding;

@@ -1,0 +1,2 @@
+/** The RPCs that open channels, and the channel acceptor. */
+package lnhub.ops.service.funding;

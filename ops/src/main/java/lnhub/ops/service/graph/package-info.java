@@ -1,0 +1,2 @@
+/** The RPCs that read the network graph. */
+package lnhub.ops.service.graph;

@@ -1,0 +1,2 @@
+/** The RPCs for invoices and offers. */
+package lnhub.ops.service.invoices;

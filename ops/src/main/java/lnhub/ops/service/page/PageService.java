@@ -1,0 +1,189 @@
+package lnhub.ops.service.page;
+
+import io.grpc.stub.StreamObserver;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import lnhub.actors.api.Channel;
+import lnhub.actors.api.Forward;
+import lnhub.actors.api.NodeInfo;
+import lnhub.actors.api.NodeMember;
+import lnhub.actors.api.PendingChannel;
+import lnhub.actors.api.RecentForwardsApi;
+import lnhub.actors.api.Refused;
+import lnhub.actors.api.TowerApi;
+import lnhub.actors.api.WalletBalance;
+import lnhub.actors.services.Refusals;
+import lnhub.ops.api.Answers;
+import lnhub.ops.api.ProcessControl;
+import lnhub.ops.api.RpcService;
+import lnhub.ops.api.Rpcs;
+import lnhub.ops.hubrpc.ChannelTableRequest;
+import lnhub.ops.hubrpc.ChannelTableResponse;
+import lnhub.ops.hubrpc.OverviewRequest;
+import lnhub.ops.hubrpc.OverviewResponse;
+import lnhub.ops.hubrpc.PageDay;
+import lnhub.ops.hubrpc.PageFeeEngine;
+import lnhub.ops.hubrpc.PageGrpc;
+import lnhub.ops.hubrpc.StoryRequest;
+import lnhub.ops.hubrpc.StoryResponse;
+import lnhub.ops.page.Checkup;
+import lnhub.ops.page.Earned;
+import lnhub.ops.page.Kept;
+import lnhub.ops.page.LiveForwards;
+import lnhub.ops.service.books.BookMessages;
+import lnhub.protocol.books.Account;
+import lnhub.protocol.books.Totals;
+
+/**
+ * What the page shows that the hub serves itself. All who look get one answer, made at most once a second; what the
+ * node cannot tell now is shown as it was, or left out.
+ */
+public final class PageService implements RpcService {
+    /** Less than a process needs that does not answer: what it has to say is shown the next time. */
+    static final long PATIENCE_MS = 1_500;
+    private static final long ALL_MS = 4_000;
+    private static final List<Integer> PROFIT_DAYS = List.of(1, 30, 365);
+    private static final List<Integer> TABLE_DAYS = List.of(Earned.DAYS, 30, 365, 0);
+
+    private final PageSources sources;
+    private final InstantSource clock = InstantSource.system();
+    private final Checkup checkup;
+    private final LiveForwards live;
+    private final Kept<NodeInfo> info;
+    private final Kept<List<NodeMember>> members;
+    private final Kept<WalletBalance> wallet;
+    private final Kept<List<Channel>> channels;
+    private final Kept<List<PendingChannel>> pending;
+    /** By the number of days, 0 for all time. */
+    private final Map<Integer, Kept<Earned>> earned;
+    private final Kept<Profits> profits;
+    private final Kept<List<Forward>> forwards;
+    private final Kept<List<RecentForwardsApi.Failures>> failed;
+    private final Kept<PageFeeEngine> feeEngine;
+    private final Kept<TowerApi.Stats> towers;
+    private final Kept<OverviewResponse> overview;
+
+    /** The node's totals of {@link #PROFIT_DAYS} and of all time, and its last days. */
+    private record Profits(List<Totals> totals, List<PageDay> days) {
+    }
+
+    public PageService(PageSources sources, ProcessControl process) {
+        this.sources = sources;
+        this.checkup = new Checkup(System::nanoTime, process.misreadSettings(), process.databaseChecks());
+        this.live = new LiveForwards(sources.forwards().htlcEvents(), clock);
+        this.info = Kept.light(sources.node().info(), System::nanoTime);
+        this.members = Kept.light(sources.node().members(), System::nanoTime);
+        this.wallet = Kept.light(sources.node().wallet(), System::nanoTime);
+        this.channels = Kept.heavy(sources.node().channels(), System::nanoTime);
+        this.pending = Kept.heavy(sources.node().pending(), System::nanoTime);
+        this.earned = TABLE_DAYS.stream().collect(Collectors.toMap(days -> days, days -> Kept.heavy(() -> sources
+                .books().report().apply(Optional.of(firstOf(days)).filter(_ -> days > 0), Optional.empty())
+                .thenApply(Earned::of), System::nanoTime)));
+        this.profits = Kept.heavy(this::profits, System::nanoTime);
+        this.forwards = Kept.light(() -> sources.forwards().latest().apply(PageRouting.FORWARDS), System::nanoTime);
+        this.failed = Kept.heavy(sources.forwards().failures(), System::nanoTime);
+        this.feeEngine = Kept.heavy(() -> sources.fees().overview().get()
+                .thenApply(new PageRouting(sources.graph())::feeEngine), System::nanoTime);
+        this.towers = Kept.heavy(sources.node().towers(), System::nanoTime);
+        this.overview = Kept.light(this::look, System::nanoTime);
+    }
+
+    @Override
+    public void register(Rpcs rpcs) {
+        rpcs.streaming(PageGrpc.getOverviewMethod(), this::overview);
+        rpcs.streaming(PageGrpc.getChannelTableMethod(), this::channelTable);
+        rpcs.streaming(PageGrpc.getStoryMethod(), this::story);
+    }
+
+    private void overview(OverviewRequest request, StreamObserver<OverviewResponse> caller) {
+        Answers.one(caller, () -> overview.get(ALL_MS), made -> made.orElseThrow(this::notYet));
+    }
+
+    private Refused notYet() {
+        return new Refused(Refused.Code.UNAVAILABLE, Stream.concat(overview.failure().stream(), failures().stream())
+                .findFirst().orElse("the node has not answered yet: try again"));
+    }
+
+    private CompletionStage<OverviewResponse> look() {
+        LiveForwards.Seen seen = live.look();
+        CompletableFuture<Optional<NodeInfo>> self = info.get(PATIENCE_MS);
+        CompletableFuture<Optional<List<NodeMember>>> processes = members.get(PATIENCE_MS);
+        CompletableFuture<Optional<WalletBalance>> balance = wallet.get(PATIENCE_MS);
+        CompletableFuture<Optional<List<Channel>>> open = channels.get(PATIENCE_MS);
+        CompletableFuture<Optional<List<PendingChannel>>> others = pending.get(PATIENCE_MS);
+        CompletableFuture<Optional<Profits>> profit = profits.get(PATIENCE_MS);
+        CompletableFuture<Optional<Earned>> fees = earned.get(Earned.DAYS).get(PATIENCE_MS);
+        CompletableFuture<Optional<List<Forward>>> latest = forwards.get(PATIENCE_MS);
+        CompletableFuture<Optional<List<RecentForwardsApi.Failures>>> lost = failed.get(PATIENCE_MS);
+        CompletableFuture<Optional<PageFeeEngine>> engine = feeEngine.get(PATIENCE_MS);
+        CompletableFuture<Optional<TowerApi.Stats>> backlog = towers.get(PATIENCE_MS);
+        return CompletableFuture.allOf(self, processes, balance, open, others, profit, fees, latest, lost, engine,
+                        backlog)
+                .thenApply(done -> {
+                    var facts = new Checkup.Facts(self.join(), processes.join().orElse(List.of()), open.join(),
+                            others.join().orElse(List.of()), balance.join(), failures(), backlog.join());
+                    PageRouting routing = new PageRouting(sources.graph());
+                    OverviewResponse.Builder message = PageMessages.overview(facts, checkup.findings(facts), seen,
+                                    fees.join().orElse(Earned.NOTHING), sources.graph()).setAtMs(clock.millis())
+                            .addAllForwards(routing.forwards(latest.join().orElse(List.of())))
+                            .addAllRefusals(routing.failures(lost.join().orElse(List.of()), true))
+                            .addAllFailures(routing.failures(lost.join().orElse(List.of()), false));
+                    profit.join().ifPresent(known -> message.addAllDays(known.days())
+                            .addAllProfits(known.totals().stream().map(BookMessages::totals).toList()));
+                    engine.join().ifPresent(message::setFeeEngine);
+                    return message.build();
+                });
+    }
+
+    /** Of so many days that end with today. */
+    private LocalDate firstOf(int days) {
+        return LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).minusDays(days - 1);
+    }
+
+    private CompletionStage<Profits> profits() {
+        LocalDate today = firstOf(1);
+        return sources.books().totalsSince().apply(Stream.concat(PROFIT_DAYS.stream().map(this::firstOf),
+                Stream.of(LocalDate.EPOCH)).toList()).thenCompose(totals -> sources.books().days()
+                .of(Set.of(Account.NODE), firstOf(Earned.DAYS), today)
+                .thenApply(days -> new Profits(totals, PageMessages.days(days, today))));
+    }
+
+    private List<String> failures() {
+        return Stream.of(info, members, wallet, channels, pending, profits, earned.get(Earned.DAYS), forwards, failed,
+                feeEngine, towers).flatMap(part -> part.failure().stream()).toList();
+    }
+
+    /** Without the books, as during an upgrade, it has the open channels. */
+    private void channelTable(ChannelTableRequest request, StreamObserver<ChannelTableResponse> caller) {
+        Answers.one(caller, () -> {
+            Refusals.check(earned.containsKey(request.getDays()), "days must be one of " + TABLE_DAYS);
+            return earned.get(request.getDays()).get(ALL_MS).thenCombine(channels.get(ALL_MS), (figures, open) ->
+                    PageChannels.of(open.orElseThrow(this::notYet), figures.orElse(Earned.NOTHING), sources.graph())
+                            .all(open.get()));
+        }, rows -> PageTable.page(rows, request));
+    }
+
+    private void story(StoryRequest request, StreamObserver<StoryResponse> caller) {
+        Answers.one(caller, () -> tell(PageStories.wanted(request)), told -> told);
+    }
+
+    private CompletionStage<StoryResponse> tell(Predicate<Channel> wanted) {
+        CompletableFuture<Optional<NodeInfo>> self = info.get(PATIENCE_MS);
+        CompletableFuture<Optional<Earned>> fees = earned.get(Earned.DAYS).get(PATIENCE_MS);
+        return CompletableFuture.allOf(self, fees).thenCombine(channels.get(ALL_MS), (done, open) -> new PageStories(
+                sources, open.orElseThrow(this::notYet).stream().filter(wanted).toList(),
+                self.join().map(NodeInfo::blockHeight).orElse(0)))
+                .thenCompose(stories -> stories.tell(fees.join().orElse(Earned.NOTHING), live.look().refusals(),
+                        firstOf(1)));
+    }
+}

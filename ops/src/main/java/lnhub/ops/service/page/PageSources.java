@@ -1,0 +1,62 @@
+package lnhub.ops.service.page;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import lnhub.actors.api.BooksApi;
+import lnhub.actors.api.Channel;
+import lnhub.actors.api.FeeApi;
+import lnhub.actors.api.FeeRates;
+import lnhub.actors.api.Forward;
+import lnhub.actors.api.GraphEdge;
+import lnhub.actors.api.HtlcEvent;
+import lnhub.actors.api.NodeInfo;
+import lnhub.actors.api.NodeMember;
+import lnhub.actors.api.PendingChannel;
+import lnhub.actors.api.RecentForwardsApi;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.TowerApi;
+import lnhub.actors.api.Updates;
+import lnhub.actors.api.WalletBalance;
+import lnhub.protocol.books.Account;
+import lnhub.protocol.books.Totals;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.ShortChannelId;
+
+/** The queries that the status page needs. */
+public record PageSources(Node node, Graph graph, Forwards forwards, Books books, Fees fees) {
+    public record Node(Supplier<CompletionStage<NodeInfo>> info, Supplier<CompletionStage<List<NodeMember>>> members,
+            Supplier<CompletionStage<WalletBalance>> wallet, Supplier<CompletionStage<List<Channel>>> channels,
+            Supplier<CompletionStage<List<PendingChannel>>> pending, Supplier<CompletionStage<TowerApi.Stats>> towers) {
+    }
+
+    /** @param edge by its funding output; refuses if the channel is unknown */
+    public record Graph(Function<Set<ShortChannelId>, Map<ShortChannelId, String>> peerAliases,
+            Supplier<Map<ShortChannelId, FeeRates>> feeRates,
+            Function<OutPoint, CompletionStage<GraphEdge>> edge) {
+    }
+
+    public record Forwards(Function<Updates<HtlcEvent>, Subscription> htlcEvents,
+            IntFunction<CompletionStage<List<Forward>>> latest,
+            Supplier<CompletionStage<List<RecentForwardsApi.Failures>>> failures) {
+    }
+
+    public record Books(BiFunction<Optional<LocalDate>, Optional<LocalDate>, CompletionStage<BooksApi.Report>> report,
+            Function<List<LocalDate>, CompletionStage<List<Totals>>> totalsSince, Days days) {
+    }
+
+    public interface Days {
+        CompletionStage<List<BooksApi.Day>> of(Set<Account> accounts, LocalDate from, LocalDate to);
+    }
+
+    public record Fees(Supplier<CompletionStage<FeeApi.Overview>> overview,
+            Function<ShortChannelId, CompletionStage<List<FeeApi.Sample>>> samples) {
+    }
+}

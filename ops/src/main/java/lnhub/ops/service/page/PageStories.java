@@ -1,0 +1,142 @@
+package lnhub.ops.service.page;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import lnhub.actors.api.BooksApi;
+import lnhub.actors.api.Channel;
+import lnhub.actors.api.FeeApi;
+import lnhub.actors.api.GraphEdge;
+import lnhub.actors.api.Htlc;
+import lnhub.actors.api.HtlcEvent;
+import lnhub.actors.api.Policy;
+import lnhub.actors.api.Refused;
+import lnhub.ops.api.Messages;
+import lnhub.ops.api.Requests;
+import lnhub.ops.hubrpc.PageChannelStory;
+import lnhub.ops.hubrpc.PageHtlc;
+import lnhub.ops.hubrpc.PagePolicy;
+import lnhub.ops.hubrpc.PageRefusal;
+import lnhub.ops.hubrpc.StoryRequest;
+import lnhub.ops.hubrpc.StoryResponse;
+import lnhub.ops.page.Earned;
+import lnhub.ops.page.LiveForwards.Refusal;
+import lnhub.ops.page.RefusalWords;
+import lnhub.ops.service.channels.ChannelMessages;
+import lnhub.ops.service.fees.FeeMessages;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.ShortChannelId;
+
+/**
+ * What the page tells of a channel, or of a peer with all its channels.
+ *
+ * @param channels all with one peer
+ */
+record PageStories(PageSources sources, List<Channel> channels, int height) {
+    private static final int MOST_CHANNELS = 50;
+    private static final int MOST_HTLCS = 50;
+    private static final int MOST_REFUSALS = 20;
+
+    /** Which channels are asked for. */
+    static Predicate<Channel> wanted(StoryRequest request) {
+        if (request.getPubKey().isEmpty()) {
+            ShortChannelId id = new ShortChannelId(request.getChanId());
+            return channel -> channel.shortChannelId().equals(Optional.of(id));
+        }
+        PublicKey peer = Requests.publicKey("pub_key", request.getPubKey());
+        return channel -> channel.remoteNodeId().equals(peer);
+    }
+
+    CompletionStage<StoryResponse> tell(Earned earned, List<Refusal> refusals, LocalDate today) {
+        if (channels.isEmpty()) {
+            throw new Refused(Refused.Code.NOT_FOUND, "No such channel is open.");
+        }
+        Set<ShortChannelId> ids = channels.stream().flatMap(channel -> channel.ids().stream())
+                .collect(Collectors.toSet());
+        PageChannels rows = PageChannels.of(channels, earned, sources.graph());
+        List<Channel> shown = PageChannels.mostEarned(channels, earned, MOST_CHANNELS);
+        List<CompletableFuture<PageChannelStory>> told = shown.stream().map(channel -> edge(channel)
+                .thenApply(edge -> channel(channel, edge, rows)).toCompletableFuture()).toList();
+        CompletableFuture<List<BooksApi.Day>> days = orNone(sources.books().days().of(shown.stream()
+                .flatMap(channel -> earned.account(channel).stream()).collect(Collectors.toSet()),
+                today.minusDays(Earned.DAYS - 1), today));
+        return CompletableFuture.allOf(Stream.concat(told.stream(), Stream.of(days)).toArray(CompletableFuture[]::new))
+                .thenCombine(samples(), (done, samples) -> StoryResponse.newBuilder()
+                        .setPubKey(channels.getFirst().remoteNodeId().toHex())
+                        .setPeerAlias(rows.aliases().values().stream().findFirst().orElse("")).setBlockHeight(height)
+                        .addAllChannels(told.stream().map(CompletableFuture::join).toList())
+                        .addAllDays(PageMessages.days(days.join(), today))
+                        .addAllFeeSamples(FeeMessages.samples(samples))
+                        .addAllRefusals(refusals.reversed().stream().filter(refusal -> concerns(refusal, ids))
+                                .limit(MOST_REFUSALS).map(PageStories::refusal).toList()).build());
+    }
+
+    private CompletionStage<List<FeeApi.Sample>> samples() {
+        return orNone(channels.getFirst().shortChannelId().filter(_ -> channels.size() == 1)
+                .map(sources.fees().samples()).orElse(CompletableFuture.completedFuture(List.of())));
+    }
+
+    /** The rest is told even while the database is away. */
+    private static <T> CompletableFuture<List<T>> orNone(CompletionStage<List<T>> rows) {
+        return rows.exceptionally(_ -> List.of()).toCompletableFuture()
+                .completeOnTimeout(List.of(), PageService.PATIENCE_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** What both ends ask for; nothing when the network does not know the channel. */
+    private CompletionStage<Optional<GraphEdge>> edge(Channel channel) {
+        try {
+            return sources.graph().edge().apply(channel.channelPoint())
+                    .handle((edge, unknown) -> Optional.ofNullable(edge));
+        } catch (Refused unknown) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+    }
+
+    private static PageChannelStory channel(Channel channel, Optional<GraphEdge> edge, PageChannels rows) {
+        var message = PageChannelStory.newBuilder().setChannel(rows.open(channel))
+                .setChannelPoint(Messages.outPoint(channel.channelPoint()))
+                .setCommitmentType(ChannelMessages.commitmentType(channel.format()).name())
+                .setOpenedHeight(channel.ids().stream().findFirst().map(ShortChannelId::blockHeight).orElse(0))
+                .setSent(channel.sentMsat() / 1000).setReceived(channel.receivedMsat() / 1000)
+                .setBrought(rows.earned().of(channel).totals().in().forwards())
+                .setConnectedPercent(channel.lifetime().isZero() ? 100
+                        : (int) (100 * channel.uptime().toMillis() / Math.max(1, channel.lifetime().toMillis())))
+                .addAllHtlcs(channel.htlcs().stream().sorted(Comparator.comparingInt(Htlc::cltvExpiry))
+                        .limit(MOST_HTLCS).map(PageStories::htlc).toList());
+        edge.ifPresent(known -> {
+            boolean peerFirst = known.nodeId1().equals(channel.remoteNodeId());
+            (peerFirst ? known.policy2() : known.policy1()).map(PageStories::policy).ifPresent(message::setOurs);
+            (peerFirst ? known.policy1() : known.policy2()).map(PageStories::policy).ifPresent(message::setTheirs);
+        });
+        return message.build();
+    }
+
+    private static PageHtlc htlc(Htlc htlc) {
+        return PageHtlc.newBuilder().setIncoming(htlc.incoming()).setId(htlc.id()).setAmount(htlc.amountMsat() / 1000)
+                .setExpiryHeight(htlc.cltvExpiry()).build();
+    }
+
+    private static PagePolicy policy(Policy policy) {
+        return PagePolicy.newBuilder().setBaseMsat(policy.feeBaseMsat()).setRatePpm(policy.feeProportionalMillionths())
+                .setDisabled(policy.disabled()).build();
+    }
+
+    private static boolean concerns(Refusal refusal, Set<ShortChannelId> channels) {
+        return Stream.concat(refusal.incoming().stream(), refusal.outgoing().stream())
+                .map(HtlcEvent.Htlc::channel).anyMatch(channels::contains);
+    }
+
+    private static PageRefusal refusal(Refusal refusal) {
+        return PageRefusal.newBuilder().setAtMs(refusal.atMs()).setWhy(RefusalWords.of(refusal.code(), refusal.cause()))
+                .setAmount(refusal.outgoing().or(refusal::incoming).map(HtlcEvent.Htlc::amountMsat).orElse(0L) / 1000)
+                .build();
+    }
+}

@@ -1,0 +1,2 @@
+/** The RPCs that the status page calls. */
+package lnhub.ops.service.page;

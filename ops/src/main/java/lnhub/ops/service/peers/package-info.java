@@ -1,0 +1,2 @@
+/** The RPCs about peers. */
+package lnhub.ops.service.peers;

@@ -1,0 +1,139 @@
+package lnhub.ops.service.router;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import lnhub.actors.api.ExperienceApi.Chance;
+import lnhub.actors.api.ExperienceApi.Known;
+import lnhub.actors.api.ExperienceApi.Parameters;
+import lnhub.ops.api.Messages;
+import lnhub.ops.api.Requests;
+import lnhub.ops.routerrpc.AprioriParameters;
+import lnhub.ops.routerrpc.MissionControlConfig;
+import lnhub.ops.routerrpc.MissionControlConfig.ProbabilityModel;
+import lnhub.ops.routerrpc.PairData;
+import lnhub.ops.routerrpc.PairHistory;
+import lnhub.ops.routerrpc.QueryMissionControlResponse;
+import lnhub.ops.routerrpc.QueryProbabilityResponse;
+import lnhub.ops.routerrpc.XImportMissionControlRequest;
+import lnhub.protocol.crypto.PublicKey;
+
+/** What payments have taught the node, in lnd's messages. */
+final class MissionControlMessages {
+    /** By lnd's formula: what is known of a node's other channels says nothing of one that nobody has tried. */
+    private static final double WEIGHT = 1;
+    /** Likewise: how much of a channel an amount takes does not matter. */
+    private static final double CAPACITY_FRACTION = 1;
+    private static final double ROUNDING = 1e-6;
+
+    private MissionControlMessages() {
+    }
+
+    static QueryMissionControlResponse pairs(List<Known> pairs) {
+        return QueryMissionControlResponse.newBuilder().addAllPairs(pairs.stream().map(pair -> PairHistory.newBuilder()
+                .setNodeFrom(Messages.bytes(pair.from())).setNodeTo(Messages.bytes(pair.to())).setHistory(data(pair))
+                .build()).toList()).build();
+    }
+
+    static QueryProbabilityResponse chance(Chance chance) {
+        return QueryProbabilityResponse.newBuilder().setProbability(chance.probability())
+                .setHistory(data(chance.known())).build();
+    }
+
+    private static PairData data(Known pair) {
+        return PairData.newBuilder().setFailTime(seconds(pair.failed())).setFailAmtMsat(pair.failMsat())
+                .setFailAmtSat(pair.failMsat() / 1000).setSuccessTime(seconds(pair.succeeded()))
+                .setSuccessAmtMsat(pair.successMsat()).setSuccessAmtSat(pair.successMsat() / 1000).build();
+    }
+
+    private static long seconds(Optional<Instant> time) {
+        return time.map(Instant::getEpochSecond).orElse(0L);
+    }
+
+    // --- what others have learned ---
+
+    static List<Known> toLearn(XImportMissionControlRequest request) {
+        if (request.getPairsCount() == 0) {
+            throw Requests.invalid("at least one pair required for import");
+        }
+        return request.getPairsList().stream().map(MissionControlMessages::known).toList();
+    }
+
+    private static Known known(PairHistory pair) {
+        PublicKey from = Requests.publicKey("node_from", pair.getNodeFrom());
+        PublicKey to = Requests.publicKey("node_to", pair.getNodeTo());
+        String name = "pair: " + from.toHex() + " -> " + to.toHex() + ": ";
+        PairData data = pair.getHistory();
+        Optional<Instant> failed = time(name + "fail_time", data.getFailTime());
+        Optional<Instant> succeeded = time(name + "success_time", data.getSuccessTime());
+        long successMsat = amount(name + "success_amt", data.getSuccessAmtMsat(), data.getSuccessAmtSat());
+        if (from.equals(to)) {
+            throw Requests.invalid(name + "source and destination node must differ");
+        }
+        if (succeeded.isPresent() != successMsat > 0) {
+            throw Requests.invalid(name + "a success has both a time and an amount");
+        }
+        if (failed.isEmpty() && succeeded.isEmpty()) {
+            throw Requests.invalid(name + "either success or failure result required");
+        }
+        return new Known(from, to, failed, amount(name + "fail_amt", data.getFailAmtMsat(), data.getFailAmtSat()),
+                succeeded, successMsat);
+    }
+
+    private static Optional<Instant> time(String name, long seconds) {
+        if (seconds < 0 || seconds > 0xFFFF_FFFFL) {
+            throw Requests.invalid(name + " must be seconds since 1970, got " + seconds);
+        }
+        return seconds == 0 ? Optional.empty() : Optional.of(Instant.ofEpochSecond(seconds));
+    }
+
+    /** Both say the same, or one says nothing. */
+    private static long amount(String name, long msat, long sat) {
+        if (msat != 0 && sat != 0 && msat / 1000 != sat) {
+            throw Requests.invalid(name + ": msat: " + msat + " and sat: " + sat + " values not equal");
+        }
+        return Requests.amountMsat(name, msat == 0 ? sat : 0, msat);
+    }
+
+    // --- how it is judged ---
+
+    static MissionControlConfig config(Parameters parameters) {
+        long halfLife = parameters.halfLife().toSeconds();
+        return MissionControlConfig.newBuilder().setModel(ProbabilityModel.APRIORI)
+                .setMaximumPaymentResults(parameters.mostPairs())
+                .setMinimumFailureRelaxInterval(parameters.relax().toSeconds()).setHalfLifeSeconds(halfLife)
+                .setHopProbability((float) parameters.untried()).setWeight((float) WEIGHT)
+                .setApriori(AprioriParameters.newBuilder().setHalfLifeSeconds(halfLife)
+                        .setHopProbability(parameters.untried()).setWeight(WEIGHT)
+                        .setCapacityFraction(CAPACITY_FRACTION)).build();
+    }
+
+    /** @throws lnhub.actors.api.Refused naming what differs */
+    static void requireSame(MissionControlConfig wanted, MissionControlConfig ours) {
+        if (wanted.getModel() != ProbabilityModel.APRIORI || wanted.hasBimodal()) {
+            throw Requests.invalid("model must be APRIORI: this node has no other");
+        }
+        requireSame("maximum_payment_results", wanted.getMaximumPaymentResults(), ours.getMaximumPaymentResults());
+        requireSame("minimum_failure_relax_interval", wanted.getMinimumFailureRelaxInterval(),
+                ours.getMinimumFailureRelaxInterval());
+        // Older clients know only the fields that came before the model had its own.
+        AprioriParameters apriori = wanted.hasApriori() ? wanted.getApriori() : AprioriParameters.newBuilder()
+                .setHalfLifeSeconds(wanted.getHalfLifeSeconds()).setHopProbability(wanted.getHopProbability())
+                .setWeight(wanted.getWeight()).setCapacityFraction(CAPACITY_FRACTION).build();
+        requireSame("half_life_seconds", apriori.getHalfLifeSeconds(), ours.getApriori().getHalfLifeSeconds());
+        requireSame("hop_probability", apriori.getHopProbability(), ours.getApriori().getHopProbability());
+        requireSame("weight", apriori.getWeight(), ours.getApriori().getWeight());
+        requireSame("capacity_fraction", apriori.getCapacityFraction(), ours.getApriori().getCapacityFraction());
+    }
+
+    private static void requireSame(String name, double wanted, double ours) {
+        if (!(Math.abs(wanted - ours) < ROUNDING)) {
+            throw Requests.invalid(name + " must be " + text(ours) + ", got " + text(wanted)
+                    + ": how this node judges channels cannot be changed");
+        }
+    }
+
+    private static String text(double value) {
+        return value == Math.rint(value) ? Long.toString((long) value) : Double.toString(value);
+    }
+}

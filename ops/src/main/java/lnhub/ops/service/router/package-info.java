@@ -1,0 +1,2 @@
+/** The RPCs for payments, routes and mission control. */
+package lnhub.ops.service.router;

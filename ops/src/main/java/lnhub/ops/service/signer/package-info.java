@@ -1,0 +1,2 @@
+/** The RPCs that sign and derive keys. */
+package lnhub.ops.service.signer;

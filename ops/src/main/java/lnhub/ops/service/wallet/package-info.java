@@ -1,0 +1,2 @@
+/** The RPCs of the on-chain wallet. */
+package lnhub.ops.service.wallet;

@@ -1,0 +1,2 @@
+/** The RPCs of the watchtower client. */
+package lnhub.ops.service.watchtowers;

@@ -1,0 +1,46 @@
+package lnhub.ops.service.invoices;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import lnhub.actors.api.DecodedInvoice;
+import lnhub.actors.rpc.TestStates;
+import lnhub.ops.lnrpc.BlindedHop;
+import lnhub.ops.lnrpc.BlindedPaymentPath;
+import lnhub.protocol.blinding.BlindedPath;
+import lnhub.protocol.blinding.PaymentPath;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.onion.RouteBlinding;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wire.Features;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Invoices in lnd's messages. */
+class InvoiceMessagesTest {
+    private static final PublicKey PEER = TestStates.PEER;
+    private static final PaymentPath PATH = new PaymentPath(BlindedPath.of(new RouteBlinding.BlindedRoute(PEER,
+            TestStates.NODE, List.of(new RouteBlinding.BlindedHop(PEER, Bytes.fromHex("abcd"))))),
+            new PaymentPath.Terms(1, 2, 3, 4, 5));
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aDecodedInvoiceShowsItsBlindedPaths(int paths) {
+        DecodedInvoice invoice = new DecodedInvoice(TestStates.PEER, TestStates.bytes32(1), 1, Instant.EPOCH,
+                Duration.ZERO, "", Optional.empty(), Optional.empty(), 18, List.of(), Optional.empty(), Features.EMPTY,
+                Collections.nCopies(paths, PATH));
+        ByteString peer = ByteString.copyFrom(TestStates.PEER.toArray());
+        BlindedPaymentPath.Builder shown = BlindedPaymentPath.newBuilder().setBaseFeeMsat(1).setProportionalFeeRate(2)
+                .setTotalCltvDelta(3).setHtlcMinMsat(4).setHtlcMaxMsat(5);
+        shown.getBlindedPathBuilder().setIntroductionNode(peer)
+                .setBlindingPoint(ByteString.copyFrom(TestStates.NODE.toArray())).addBlindedHops(
+                        BlindedHop.newBuilder().setBlindedNode(peer).setEncryptedData(ByteString.fromHex("abcd")));
+        assertThat(InvoiceMessages.decoded(invoice).getBlindedPathsList())
+                .isEqualTo(Collections.nCopies(paths, shown.build()));
+    }
+}
