@@ -21,6 +21,7 @@ import lnhub.protocol.channel.kit.Records;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.wire.ClosingSigned;
 import lnhub.protocol.wire.CommitmentSigned;
@@ -261,7 +262,8 @@ class PeerFeeratesTest {
         pair.bob.sign();
         Decision begun = new LegacyClose(((Live) pair.alice.state()).funded())
                 .begin(pair.alice.entity.link, pair.alice.node.context(pair.alice.ref));
-        pair.bob.receive(((Effect.SendBinding) begun.effects().getFirst()).message());
+        pair.bob.receive(pair.alice.node.signer(pair.alice.ref)
+                .sign((Unsigned.ToPeer) ((Effect.SignBinding) begun.effects().getFirst()).unsigned()));
         assertThat(pair.bob.wantsDisconnect).isFalse();
         assertThat(pair.bob.state()).isInstanceOf(Closing.class);
         pair.disconnect();

@@ -60,6 +60,7 @@ public class ChainSimulation extends Simulation {
     private static final int COMMITMENT_LOCK_TIME = 0x20;
     private static final int MOST_BLOCKS = 60;
     private static final int MOST_FINAL_BLOCKS = 500;
+    private static final int LOWEST_PER_KW = 253;
     private static final int DEEPEST_REORGANISATION = 5;
     /** Less than most HTLCs of a schedule. */
     private static final long DUST_AGAINST_RAISER_MSAT = 10_000_000;
@@ -434,12 +435,23 @@ public class ChainSimulation extends Simulation {
             silence();
         }
         quiescence.reach();
-        for (int i = 0; i < MOST_FINAL_BLOCKS && (blocks <= 1 || !end.isReached()); i++) {
-            block();
-            quiescence.reach();
+        mineUntilAtRest(quiescence);
+        if (!end.isReached()) {
+            // The child of a zero-fee commitment waits while the estimate costs more than 5 % of our balance.
+            int usualPerKw = nodes.getFirst().keys.feeratePerKw;
+            nodes.forEach(node -> node.keys.feeratePerKw = LOWEST_PER_KW);
+            mineUntilAtRest(quiescence);
+            nodes.forEach(node -> node.keys.feeratePerKw = usualPerKw);
         }
         nodes.forEach(node -> node.entities.keySet().stream().filter(ref -> listedByFormerHost.getOrDefault(ref, false))
                 .forEach(chain.sweeper(node.keys)::expire));
         end.check();
+    }
+
+    private void mineUntilAtRest(Quiescence quiescence) {
+        for (int i = 0; i < MOST_FINAL_BLOCKS && (blocks <= 1 || !end.isReached()); i++) {
+            block();
+            quiescence.reach();
+        }
     }
 }
