@@ -2,12 +2,12 @@ package lnhub.node;
 
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
-import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.RoutingApi;
-import lnhub.actors.api.TowerApi;
 import lnhub.actors.api.TransactionApi;
+import lnhub.actors.books.BookCalls;
+import lnhub.actors.fees.FeeCalls;
 import lnhub.actors.fees.Payer;
 import lnhub.actors.funding.FundingAddresses;
 import lnhub.actors.funding.FundingCalls;
@@ -40,6 +40,7 @@ import lnhub.actors.rpc.TransactionCalls;
 import lnhub.actors.rpc.WalletCalls;
 import lnhub.actors.rpc.WalletQueries;
 import lnhub.actors.services.ApiServices;
+import lnhub.actors.tower.TowerCalls;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.api.Feerates;
 import lnhub.ops.api.OpenStreams;
@@ -60,7 +61,6 @@ import lnhub.ops.service.funding.FundingService;
 import lnhub.ops.service.graph.GraphService;
 import lnhub.ops.service.invoices.InvoiceService;
 import lnhub.ops.service.invoices.OfferService;
-import lnhub.ops.service.node.MacaroonCalls;
 import lnhub.ops.service.node.MacaroonService;
 import lnhub.ops.service.node.NodeService;
 import lnhub.ops.service.node.StateService;
@@ -81,7 +81,7 @@ final class ApiAssembly implements AutoCloseable {
     private final HubMetrics metrics;
     private final Rpcs rpcs;
 
-    ApiAssembly(NodeActors actors, ApiServices node, ChannelBackupApi backups, TowerApi towers, ServerAccess access,
+    ApiAssembly(NodeActors actors, ApiServices node, ChannelBackupApi backups, TowerCalls towers, ServerAccess access,
             ProcessControl process) {
         NodeQueries nodeQueries = new NodeQueries(node);
         MemberQueries members = new MemberQueries(node);
@@ -91,7 +91,8 @@ final class ApiAssembly implements AutoCloseable {
         HistoryQueries history = new HistoryQueries(node);
         GraphQueries graph = new GraphQueries(node);
         ProcessFigures figures = new ProcessFigures(node);
-        BooksApi books = actors.startBooks(node);
+        BookCalls books = actors.startBooks(node);
+        FeeCalls fees = actors.feeCalls();
         OpenStreams streams = new OpenStreams();
 
         FundingAddresses addresses = new FundingAddresses();
@@ -115,10 +116,10 @@ final class ApiAssembly implements AutoCloseable {
                 new PageSources.Graph(aliases::peerAliases, new FeeRateQueries(node)::feeRates, graph::channel),
                 new PageSources.Forwards(history::htlcs, history::latest, history::failures),
                 new PageSources.Books(books::report, books::totalsSince, books::days),
-                new PageSources.Fees(node.fees()::overview, node.fees()::samples));
+                new PageSources.Fees(fees::overview, fees::samples));
         rpcs = Rpcs.of(new StateService(),
                 new NodeService(nodeQueries, members, metrics, process, node.stop()::get),
-                new MacaroonService(new MacaroonCalls(access, process.upgrades())),
+                new MacaroonService(access, process.upgrades()),
                 new ChannelService(nodeQueries, channels, pendingChannels, new CloseCalls(node), aliases, feerates,
                         streams),
                 new SweepService(nodeQueries, pendingChannels, feerates),
@@ -140,7 +141,7 @@ final class ApiAssembly implements AutoCloseable {
                 new PeerService(new PeerCalls(node), node.network().portrait(), streams),
                 new ForwardingService(aliases, history, new InterceptorCalls(node), streams),
                 new PolicyService(new PolicyCalls(node)),
-                new FeeService(aliases, node.fees()),
+                new FeeService(aliases, fees),
                 new BooksService(books),
                 new SignerService(nodeQueries, new SignerCalls(node, actors.keys())),
                 new WatchtowerService(towers),

@@ -28,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import lnhub.actors.api.ChannelBackupApi;
-import lnhub.actors.api.TowerApi;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.ChainView;
@@ -41,6 +40,7 @@ import lnhub.actors.node.Rehearsal;
 import lnhub.actors.peer.Transport;
 import lnhub.actors.rpc.BackupCalls;
 import lnhub.actors.services.ApiServices;
+import lnhub.actors.tower.TowerCalls;
 import lnhub.actors.wallet.SharedWallet;
 import lnhub.node.bitcoind.BitcoindChain;
 import lnhub.node.bitcoind.BitcoindStartup;
@@ -199,7 +199,7 @@ public final class HubNode implements RunningNode {
         }
         JournalTrial pool = own(new JournalTrial(system));
         leaveWhenUnfit(membership, () -> Duration.between(view.reliableAt(chain), Instant.now()), pool, epoch);
-        TowerApi towers = assembly.startWatchtowers(config.peers().watchtowers(), process.id());
+        TowerCalls towers = assembly.startWatchtowers(config.peers().watchtowers(), process.id());
         membership.join(system);
         listen(config, seed, tables, towers, older.policy());
         assembly.actors().keepPermanentPeers(config.peers().permanent());
@@ -306,7 +306,7 @@ public final class HubNode implements RunningNode {
     }
 
     /** For peers first: payments wait for them, and nobody's for the API. */
-    private void listen(NodeConfig config, NodeSeed seed, HikariDataSource tables, TowerApi towers,
+    private void listen(NodeConfig config, NodeSeed seed, HikariDataSource tables, TowerCalls towers,
             NodeConfig.OlderDatabase older) throws Exception {
         lightning = assembly.transport().listen(config.listen().getAddress().getHostAddress(),
                 config.listen().getPort());

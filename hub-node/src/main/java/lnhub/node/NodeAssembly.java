@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import lnhub.actors.api.TowerApi;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.Wallet;
@@ -22,6 +21,7 @@ import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
+import lnhub.actors.tower.TowerCalls;
 import lnhub.actors.tower.TowerSettings;
 import lnhub.actors.wallet.FeeReserveRule;
 import lnhub.node.transport.LightningTransport;
@@ -81,7 +81,7 @@ final class NodeAssembly {
         return actors;
     }
 
-    TowerApi startWatchtowers(TowerSettings towers, String process) throws SQLException {
+    TowerCalls startWatchtowers(TowerSettings towers, String process) throws SQLException {
         return actors.startWatchtowers(towers, transport::dialAs, process);
     }
 

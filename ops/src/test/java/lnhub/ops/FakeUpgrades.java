@@ -3,8 +3,8 @@ package lnhub.ops;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.NodeMember;
 import lnhub.actors.api.Refused;
+import lnhub.actors.directory.NodeMember;
 import lnhub.ops.api.Upgrades;
 
 /** An upgrade that is half done: the process that answers has the next release, and the others do not. */

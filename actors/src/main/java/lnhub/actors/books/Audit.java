@@ -15,7 +15,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import lnhub.actors.Questions;
-import lnhub.actors.api.BooksApi;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.AwakeChannels;
@@ -66,7 +65,7 @@ final class Audit {
     }
 
     /** @param accounts how many were compared */
-    record Result(int accounts, List<BooksApi.Difference> differences) {
+    record Result(int accounts, List<BookCalls.Difference> differences) {
     }
 
     Audit(ApiServices services, Bookkeeper keeper, Questions blocking) {
@@ -175,7 +174,7 @@ final class Audit {
             Sample sample = each.getValue().sample();
             long booksMsat = sample.books().byEntriesMsat() != sample.realMsat() ? sample.books().byEntriesMsat()
                     : sample.books().bySumsMsat();
-            return new BooksApi.Difference(each.getKey(), booksMsat, sample.realMsat(), !each.getValue().isStill());
+            return new BookCalls.Difference(each.getKey(), booksMsat, sample.realMsat(), !each.getValue().isStill());
         }).sorted(Comparator.comparing(difference -> difference.account().toString())).toList());
     }
 }

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.Questions;
 import lnhub.actors.Reconciler;
-import lnhub.actors.api.BooksApi;
 import lnhub.actors.cluster.OldestMember;
 import lnhub.actors.forward.ChannelStateChanges;
 import lnhub.actors.services.ApiServices;
@@ -24,13 +23,13 @@ public final class BookUpkeep {
 
     private final ApiServices services;
     private final Bookkeeper keeper;
-    private final BooksApi calls;
+    private final BookCalls calls;
     private final Questions blocking;
     private final Optional<Duration> keepForwards;
     private final KnownAliases aliases;
 
     /** @param keepForwards empty: for ever */
-    public BookUpkeep(ApiServices services, Bookkeeper keeper, BooksApi calls, Questions blocking,
+    public BookUpkeep(ApiServices services, Bookkeeper keeper, BookCalls calls, Questions blocking,
             Optional<Duration> keepForwards) {
         this.services = services;
         this.keeper = keeper;

@@ -1,18 +1,15 @@
 package lnhub.actors.fees;
 
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
-import lnhub.actors.api.FeeApi;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.directory.Tables;
 import lnhub.actors.forward.NodeChannel;
@@ -20,19 +17,49 @@ import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.forward.StoredPolicy;
 import lnhub.actors.services.Refusals;
 import lnhub.persistence.tables.FeeHistory;
+import lnhub.persistence.tables.FeeHistory.Sample;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.fees.FeeDecision;
 import lnhub.routing.fees.FeeSettings;
+import lnhub.routing.fees.PeerSignals;
 import lnhub.routing.fees.Rebalance;
 import lnhub.routing.forward.RelayPolicy;
 
-/** Answers from the tables, so it does not matter which process runs the engine, or whether any does. */
-public final class FeeCalls implements FeeApi {
+/**
+ * What the fee engine has done in the last 30 days, and the operator's overrides. It reads the tables, so it does not
+ * matter which process runs the engine, or whether any does. A channel that is not open is refused with NOT_FOUND.
+ * Lists over time begin with the oldest.
+ */
+public final class FeeCalls {
     private final FeeServices services;
     private final Tables tables;
     private final NodeChannels channels;
+
+    /** @param spentMsat on rebalancing in the last 24 hours; an open payment counts with its fee limit */
+    public record Overview(FeeSettings settings, long lastRoundMs, List<ChannelFees> channels, long spentMsat,
+            List<Rebalanced> rebalances) {
+    }
+
+    /** @param last without its result */
+    public record ChannelFees(ShortChannelId id, PublicKey peer, PeerSignals.Channel now, Optional<Decided> last) {
+    }
+
+    public record Explanation(ChannelFees channel, List<Decided> decisions, List<Sample> samples) {
+    }
+
+    /** @param applied false for a suggestion */
+    public record Decided(long atMs, boolean applied, FeeDecision decision, Optional<Result> result) {
+    }
+
+    /** The forwards that left by a channel after a decision, until the next one or the last round. */
+    public record Result(long untilMs, long forwards, long outMsat, long feeMsat) {
+    }
+
+    public record Rebalanced(FeeHistory.Rebalance row, Rebalance rebalance) {
+    }
 
     /** It blocks. */
     private interface OnChannels<T> {
@@ -63,18 +90,14 @@ public final class FeeCalls implements FeeApi {
                 .orElseThrow(() -> Refusals.notFound("no open channel has the id " + id));
     }
 
-    @Override
     public CompletionStage<Overview> overview() {
         return on(Optional.empty(), states -> {
             List<FeeHistory.Rebalance> rebalances = tables.feeHistory().rebalances();
-            return new Overview(services.settings(), lastRound(), fees(states, tables.feeHistory().lastDecisions()),
+            return new Overview(services.settings(), tables.feeRounds().last().atMs(),
+                    fees(states, tables.feeHistory().lastDecisions()),
                     Rebalancer.costs(rebalances, services.codec(), services.clock().millis()).todayMsat(),
                     rebalances.stream().map(this::rebalanced).toList());
         });
-    }
-
-    private Optional<Instant> lastRound() throws SQLException {
-        return Optional.of(tables.feeRounds().last().atMs()).filter(atMs -> atMs > 0).map(Instant::ofEpochMilli);
     }
 
     /** @param decisions of each channel the last one counts */
@@ -88,7 +111,7 @@ public final class FeeCalls implements FeeApi {
     }
 
     private Decided decided(FeeHistory.Decision row, Optional<Result> result) {
-        return new Decided(Instant.ofEpochMilli(row.atMs()), row.applied(), decision(row), result);
+        return new Decided(row.atMs(), row.applied(), decision(row), result);
     }
 
     private FeeDecision decision(FeeHistory.Decision row) {
@@ -96,47 +119,44 @@ public final class FeeCalls implements FeeApi {
     }
 
     private Rebalanced rebalanced(FeeHistory.Rebalance row) {
-        return new Rebalanced(Instant.ofEpochMilli(row.atMs()), row.paymentHash(),
-                services.codec().decode(row.record(), Rebalance.class),
-                row.status() == FeeHistory.Status.SUCCEEDED ? OptionalLong.of(row.feeMsat()) : OptionalLong.empty(),
-                row.status() == FeeHistory.Status.FAILED);
+        return new Rebalanced(row, services.codec().decode(row.record(), Rebalance.class));
     }
 
-    @Override
     public CompletionStage<Explanation> explain(ShortChannelId channel) {
         return on(Optional.of(channel), states -> {
             long lastRoundMs = tables.feeRounds().last().atMs();
             List<FeeHistory.Decision> rows = tables.feeHistory().decisions(states.getFirst().ref().value());
-            List<Sample> samples = samples(states.getFirst().ref());
+            List<Sample> samples = tables.feeHistory().samples(states.getFirst().ref().value());
             List<Decided> decisions = new ArrayList<>();
             for (int i = 0; i < rows.size(); i++) {
-                decisions.add(decided(rows.get(i), result(samples, Instant.ofEpochMilli(rows.get(i).atMs()),
-                        Instant.ofEpochMilli(i + 1 < rows.size() ? rows.get(i + 1).atMs() : lastRoundMs))));
+                decisions.add(decided(rows.get(i), result(samples, rows.get(i).atMs(),
+                        i + 1 < rows.size() ? rows.get(i + 1).atMs() : lastRoundMs)));
             }
             return new Explanation(fees(states, rows).getFirst(), decisions, samples);
         });
     }
 
-    private static Optional<Result> result(List<Sample> samples, Instant from, Instant until) {
+    private static Optional<Result> result(List<Sample> samples, long fromMs, long untilMs) {
         List<Sample> between = samples.stream()
-                .filter(sample -> sample.at().isAfter(from) && !sample.at().isAfter(until)).toList();
-        return !until.isAfter(from) ? Optional.empty() : Optional.of(new Result(until,
+                .filter(sample -> sample.atMs() > fromMs && sample.atMs() <= untilMs).toList();
+        return untilMs <= fromMs ? Optional.empty() : Optional.of(new Result(untilMs,
                 between.stream().mapToLong(Sample::forwards).sum(), between.stream().mapToLong(Sample::outMsat).sum(),
                 between.stream().mapToLong(Sample::feeMsat).sum()));
     }
 
-    @Override
+    /** None while the engine is off: they would be out of date. */
     public CompletionStage<List<Sample>> samples(ShortChannelId channel) {
         return services.settings().mode() == FeeSettings.Mode.OFF ? CompletableFuture.completedFuture(List.of())
-                : tables.ask(() -> samples(ref(channel)));
+                : tables.ask(() -> tables.feeHistory().samples(ref(channel).value()));
     }
 
-    private List<Sample> samples(ChannelRef ref) throws SQLException {
-        return tables.feeHistory().samples(ref.value()).stream().map(row -> new Sample(Instant.ofEpochMilli(row.atMs()),
-                row.ppm(), row.balanceMsat(), row.forwards(), row.outMsat(), row.feeMsat())).toList();
-    }
-
-    @Override
+    /**
+     * Takes channels from the engine, or gives them back. Pinning keeps the outbound fee, and ends the engine's inbound
+     * discount and its limit on HTLCs.
+     *
+     * @param channel empty: all
+     * @return those channels afterwards
+     */
     public CompletionStage<List<ChannelFees>> pin(Optional<ShortChannelId> channel, boolean pinned) {
         return on(channel, states -> {
             // Another process may have stored a policy a moment ago.
@@ -157,7 +177,10 @@ public final class FeeCalls implements FeeApi {
         });
     }
 
-    @Override
+    /**
+     * Returns to the fee before the last decision that was applied, and pins it. Refuses with FAILED_PRECONDITION if
+     * there is none, or the channel has been pinned or changed since.
+     */
     public CompletionStage<ChannelFees> undo(ShortChannelId channel) {
         return on(Optional.of(channel), states -> {
             ChannelRef ref = states.getFirst().ref();

@@ -3,9 +3,8 @@ package lnhub.actors.forward;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
-import lnhub.actors.api.FiguresApi.Carried;
-import lnhub.actors.api.FiguresApi.Fault;
-import lnhub.actors.api.FiguresApi.Sum;
+import lnhub.actors.forward.ForwardCounts.Carried;
+import lnhub.actors.forward.ForwardCounts.Sum;
 import lnhub.protocol.channel.ForwardRecord;
 
 /** What has gone through a channel, or through several. For all threads. */

@@ -13,9 +13,6 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.FiguresApi.Carried;
-import lnhub.actors.api.FiguresApi.Failure;
-import lnhub.actors.api.FiguresApi.Fault;
 import lnhub.actors.api.HtlcEvent;
 import lnhub.persistence.journal.Durations;
 import lnhub.persistence.tables.ForwardFailures;
@@ -58,6 +55,21 @@ public final class ForwardCounts {
     private final Map<Asked, Reason> refused = bounded();
     /** Not stored yet. Bounded by the reasons times our channels. */
     private final Map<Reason, Long> unstored = new ConcurrentHashMap<>();
+
+    /** @param code by its name in BOLT 4, "Failure Messages"; "unread" where we cannot read it */
+    public record Failure(Fault fault, String code) {
+    }
+
+    /**
+     * @param in forwards that came by a channel
+     * @param feesMsat of those that went out by it: its policy asks for them
+     * @param failures of HTLCs that were to go out by it
+     */
+    public record Carried(Sum in, Sum out, long feesMsat, Map<Fault, Long> failures) {
+    }
+
+    public record Sum(long forwards, long amountMsat) {
+    }
 
     /** An HTLC as far as a relay knows it. */
     private record Asked(Bytes32 paymentHash, long htlcId) {

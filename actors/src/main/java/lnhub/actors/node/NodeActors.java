@@ -29,10 +29,8 @@ import lnhub.actors.Questions;
 import lnhub.actors.Reconciler;
 import lnhub.actors.acceptor.Acceptors;
 import lnhub.actors.acceptor.Verdict;
-import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.PeerAddress;
-import lnhub.actors.api.TowerApi;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.backup.SavedSplices;
 import lnhub.actors.books.BookCalls;
@@ -495,7 +493,7 @@ public final class NodeActors {
      *
      * @param process its id in the table of processes
      */
-    public TowerApi startWatchtowers(TowerSettings towers, TowerDialler dialler, String process) throws SQLException {
+    public TowerCalls startWatchtowers(TowerSettings towers, TowerDialler dialler, String process) throws SQLException {
         Feed<PublicKey> changes = Feed.shared(system, "watchtowers", PublicKey.class,
                 new KryoCodec(AkkaKryoSerializer.registry(system)));
         changes.listen(tower -> tables.ask(() -> {
@@ -523,16 +521,20 @@ public final class NodeActors {
                 new NodePayments(payments, secrets, ledger.paid(), entrances::tail),
                 new NodeInvoices(invoices, ledger.invoiced(), settings.clock(), outside.view()::likelyHeight),
                 ledger, experience, feeds.forApi(settings.interceptorRequired(), ledger.paid()::number), seal,
-                keptBackup, nodeSigner, stop, new FeeCalls(fees), offers);
+                keptBackup, nodeSigner, stop, offers);
     }
 
-    public BooksApi startBooks(ApiServices services) {
+    public FeeCalls feeCalls() {
+        return new FeeCalls(fees);
+    }
+
+    public BookCalls startBooks(ApiServices services) {
         KryoRegistry registry = AkkaKryoSerializer.registry(system);
         Bookkeeper keeper = new Bookkeeper(tables, outside.chain(),
                 new PaymentBookings(outside.database(), new KryoCodec(registry)),
                 () -> new BookChannels.Now(settings.clock().millis(), outside.view().height()));
         Questions blocking = new Questions(system.dispatchers().lookup(BOOKS));
-        BooksApi books = new BookCalls(services, keeper, blocking);
+        BookCalls books = new BookCalls(services, keeper, blocking);
         new BookUpkeep(services, keeper, books, blocking, settings.keepForwards()).start();
         return books;
     }

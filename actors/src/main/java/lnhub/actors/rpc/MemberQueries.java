@@ -21,10 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import lnhub.actors.api.NodeMember;
 import lnhub.actors.cluster.Placement;
 import lnhub.actors.cluster.Settled;
 import lnhub.actors.directory.MemberLoad;
+import lnhub.actors.directory.NodeMember;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.services.ApiServices;
 
@@ -103,7 +103,7 @@ public final class MemberQueries {
             Address address = member.address();
             return new NodeMember(hostPort(address), state(member, cluster.getUnreachable(), settled),
                     address.equals(self), hosted(address, shards, moves),
-                    Optional.ofNullable(loads.get(address)).map(MemberQueries::load));
+                    Optional.ofNullable(loads.get(address)));
         }).sorted(Comparator.comparing(NodeMember::address)).toList();
     }
 
@@ -123,11 +123,6 @@ public final class MemberQueries {
                 .map(Member::address).toList();
         List<Address> able = up.stream().filter(settled::contains).toList();
         return able.isEmpty() ? up : able;
-    }
-
-    private static NodeMember.Load load(MemberLoad load) {
-        return new NodeMember.Load(load.connections(), load.processors(), load.heapUsedBytes(), load.heapMaxBytes(),
-                load.journalLagMs());
     }
 
     private static String hostPort(Address address) {

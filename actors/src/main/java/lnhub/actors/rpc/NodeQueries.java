@@ -5,13 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.Counters;
-import lnhub.actors.api.NodeInfo;
-import lnhub.actors.api.NodePortrait;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Tip;
-import lnhub.actors.cluster.SentMessages;
-import lnhub.actors.directory.ChannelSummary;
 import lnhub.actors.directory.ShownConnection;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
@@ -32,6 +27,10 @@ public final class NodeQueries {
         this.services = services;
     }
 
+    public NodeFacts facts() {
+        return services.facts();
+    }
+
     public CompletionStage<NodeInfo> info() {
         Tip tip = services.chain().view().tip();
         CompletionStage<Boolean> synced = services.chain().blocks().tip()
@@ -40,7 +39,9 @@ public final class NodeQueries {
                         ? CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(failure));
         CompletionStage<Chainside> chainside = synced.thenCombine(blockTime(tip), Chainside::new);
         return services.channels().members().summaries().thenCombine(peerCount(), (channels, peers) ->
-                chainside.thenApply(chain -> info(tip, chain, channels, peers))).thenCompose(info -> info);
+                chainside.thenApply(chain -> new NodeInfo(facts(), services.network().portrait().now(), tip,
+                        chain.blockTime(), chain.synced(), services.network().isSynced().getAsBoolean(), channels,
+                        peers, uris(services)))).thenCompose(info -> info);
     }
 
     /** The tip's header time, asked for once: a block is large. Unknown while the chain does not answer. */
@@ -65,34 +66,13 @@ public final class NodeQueries {
                 : told.stream().map(address -> services.facts().nodeId() + "@" + address).toList();
     }
 
-    private NodeInfo info(Tip tip, Chainside chain, List<ChannelSummary> channels, int peers) {
-        NodeFacts facts = services.facts();
-        int pending = 0;
-        int active = 0;
-        int inactive = 0;
-        for (ChannelSummary channel : channels) {
-            if (!channel.open()) {
-                pending++;
-            } else if (channel.connected()) {
-                active++;
-            } else {
-                inactive++;
-            }
-        }
-        NodePortrait self = services.network().portrait().now();
-        return new NodeInfo(facts.nodeId(), self.alias(), self.rgbColor(), facts.version(),
-                facts.networkName(), tip.height(), tip.hash(), chain.blockTime(),
-                chain.synced(), services.network().isSynced().getAsBoolean(), pending, active, inactive,
-                peers, uris(services), facts.features());
-    }
-
     private CompletionStage<Integer> peerCount() {
         return services.channels().members().connections().thenApply(connections ->
                 (int) connections.stream().map(ShownConnection::nodeId).distinct().count());
     }
 
-    public Counters counters() {
-        CountedJournal.Written written = CountedJournal.written();
-        return new Counters(written.transactions(), written.events(), written.bytes(), SentMessages.count());
+    /** By this process, since it started. */
+    public CountedJournal.Written journalWrites() {
+        return CountedJournal.written();
     }
 }

@@ -10,11 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
-import lnhub.actors.api.FiguresApi;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.forward.ForwardCounts;
+import lnhub.actors.forward.ForwardCounts.Carried;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
+import lnhub.actors.rpc.Figures.ChainFigures;
+import lnhub.actors.rpc.Figures.ChannelFigures;
+import lnhub.actors.rpc.Figures.ChannelState;
+import lnhub.actors.rpc.Figures.Held;
+import lnhub.actors.rpc.Figures.JournalFigures;
+import lnhub.actors.rpc.Figures.Name;
 import lnhub.actors.services.ApiServices;
 import lnhub.persistence.journal.CountedJournal;
 import lnhub.protocol.channel.AwaitingReady;
@@ -29,7 +35,7 @@ import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.units.ChannelRef;
 
 /** What this process sees and counts by itself. */
-public final class ProcessFigures implements FiguresApi {
+public final class ProcessFigures {
     private final ApiServices services;
     private final NodeChannels channels;
     private volatile Instant lastBlock;
@@ -42,7 +48,7 @@ public final class ProcessFigures implements FiguresApi {
         services.chain().view().onBlock(tip -> lastBlock = clock.instant());
     }
 
-    @Override
+    /** Asks nobody: some milliseconds with 10,000 channels. Counts begin at 0 with the process and never fall. */
     public Figures now() {
         Map<ChannelState, Integer> states = new EnumMap<>(ChannelState.class);
         for (ChannelState state : ChannelState.values()) {
@@ -61,8 +67,9 @@ public final class ProcessFigures implements FiguresApi {
             }
         }
         ForwardCounts forwards = channels.forwards();
-        return new Figures(states, channels(largest, others), forwards.failures(), durations(forwards.durations()),
-                journal(), chain());
+        return new Figures(states, channels(largest, others), forwards.failures(), forwards.durations().histogram(),
+                new JournalFigures(CountedJournal.written(), CountedJournal.durations().histogram(),
+                        CountedJournal.lagMs()), chain());
     }
 
     private static ChannelState state(Live state, boolean connected) {
@@ -95,16 +102,6 @@ public final class ProcessFigures implements FiguresApi {
                 commitments.received().size(), commitments.offered().size());
     }
 
-    private static Durations durations(lnhub.persistence.journal.Durations counted) {
-        return new Durations(lnhub.persistence.journal.Durations.ENDS, counted.counts(), counted.seconds());
-    }
-
-    private static JournalFigures journal() {
-        CountedJournal.Written written = CountedJournal.written();
-        return new JournalFigures(written.transactions(), written.events(), written.bytes(),
-                durations(CountedJournal.durations()), CountedJournal.lagMs());
-    }
-
     private ChainFigures chain() {
         ChainView view = services.chain().view();
         // The alert need not wait for the silence to grow where its cause is known.
@@ -113,7 +110,7 @@ public final class ProcessFigures implements FiguresApi {
         return new ChainFigures(view.height(), lastBlock, heard, view.audience());
     }
 
-    @Override
+    /** What the channels of this process have still to take on chain. */
     public CompletionStage<List<PendingClaim>> claims() {
         List<OnChain> closing = channels.seen().stream().map(NodeChannels.Seen::state)
                 .filter(OnChain.class::isInstance).map(OnChain.class::cast).toList();

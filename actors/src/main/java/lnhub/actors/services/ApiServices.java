@@ -12,7 +12,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import lnhub.actors.api.AcceptorApi;
 import lnhub.actors.api.ExperienceApi;
-import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.Invoice;
 import lnhub.actors.api.LedgerApi;
 import lnhub.actors.api.OfferApi;
@@ -58,7 +57,7 @@ import lnhub.routing.graph.Graph;
 public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables, Channels channels, ChainAccess chain,
         Network network, PaymentApi payments, InvoiceApi invoices, LedgerApi ledger, ExperienceApi experience,
         News news, ChannelSeal seal, Supplier<Bytes> keptBackup, NodeSigner nodeSigner,
-        Supplier<CompletionStage<Void>> stop, FeeApi fees, OfferApi offers) {
+        Supplier<CompletionStage<Void>> stop, OfferApi offers) {
     private static final Duration HEARD_WITHIN = Duration.ofSeconds(30);
 
     /** Fails unless the channel says that it has it: between processes an order may be lost. */

@@ -10,14 +10,14 @@ import lnhub.persistence.tables.TowerList;
 import lnhub.protocol.crypto.PublicKey;
 
 /** This process's copy of the towers: those of the settings, then those of the table. Any thread may ask. */
-final class KnownTowers {
+public final class KnownTowers {
     private final List<PeerAddress> listed;
     private final TowerList table;
     private volatile List<Tower> towers = List.of();
     private volatile List<Tower> active = List.of();
 
     /** @param inSettings then it is always active */
-    record Tower(PublicKey id, List<PeerAddress> addresses, boolean active, boolean inSettings) {
+    public record Tower(PublicKey id, List<PeerAddress> addresses, boolean active, boolean inSettings) {
     }
 
     KnownTowers(List<PeerAddress> listed, TowerList table) {

@@ -12,7 +12,6 @@ import java.util.function.Function;
 import lnhub.actors.Questions;
 import lnhub.actors.api.PeerAddress;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.TowerApi;
 import lnhub.actors.peer.Transport;
 import lnhub.actors.services.Refusals;
 import lnhub.persistence.tables.TowerCounts;
@@ -22,8 +21,11 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.wire.OnionNames;
 
-/** The API's calls about watchtowers. */
-public final class TowerCalls implements TowerApi {
+/** Lists and changes the watchtowers. A change holds for all processes. */
+public final class TowerCalls {
+    /** Of one tower; a list shows those that take updates first. */
+    private static final int MAX_SESSIONS = 1_000;
+
     private final TowerSettings settings;
     private final KnownTowers known;
     private final Access access;
@@ -37,6 +39,26 @@ public final class TowerCalls implements TowerApi {
      * @param changed tells all processes of a tower that was changed
      */
     public record Access(Questions database, Function<String, Transport.Route> route, Consumer<PublicKey> changed) {
+    }
+
+    public record Listed(KnownTowers.Tower tower, int sessionCount, List<TowerSessions.Session> sessions) {
+    }
+
+    /** The totals as they were at {@code nowMs}. */
+    public record Stats(TowerCounts.Totals totals, long nowMs) {
+        /** Since the oldest pending state was revoked; zero without one. */
+        public Duration longestWait() {
+            return since(totals.oldestMs()).orElse(Duration.ZERO);
+        }
+
+        /** Since a state was last dropped, if one ever was. */
+        public Optional<Duration> sinceDropped() {
+            return since(totals.lastDroppedMs());
+        }
+
+        private Optional<Duration> since(long ms) {
+            return ms == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(Math.max(0, nowMs - ms)));
+        }
     }
 
     private interface Change {
@@ -53,7 +75,7 @@ public final class TowerCalls implements TowerApi {
         this.counts = new TowerCounts(node.database());
     }
 
-    @Override
+    /** Adds a tower or an address of it, and makes the tower active. */
     public CompletionStage<Void> add(PeerAddress tower) {
         return change(tower.nodeId(), () -> {
             Refusals.check(Secp256k1.isValid(tower.nodeId()), "pubkey is not a point of the curve");
@@ -71,17 +93,17 @@ public final class TowerCalls implements TowerApi {
         });
     }
 
-    @Override
+    /** A tower that has sessions stays listed, inactive. Refuses one of the settings. */
     public CompletionStage<Void> remove(PublicKey tower) {
         return change(tower, () -> table.remove(added(tower).id()));
     }
 
-    @Override
+    /** It is not used until it is added again. Refuses one of the settings. */
     public CompletionStage<Void> deactivate(PublicKey tower) {
         return change(tower, () -> table.deactivate(added(tower).id()));
     }
 
-    @Override
+    /** Refuses a tower's last address, and one of the settings. */
     public CompletionStage<Void> removeAddress(PeerAddress address) {
         return change(address.nodeId(), () -> {
             List<PeerAddress> addresses = find(address.nodeId()).addresses();
@@ -122,7 +144,7 @@ public final class TowerCalls implements TowerApi {
         }
     }
 
-    @Override
+    /** No more updates are sent in it. */
     public CompletionStage<Void> terminate(PublicKey session) {
         return access.database().ask(() -> {
             if (!sessions.end(session)) {
@@ -132,37 +154,24 @@ public final class TowerCalls implements TowerApi {
         });
     }
 
-    @Override
-    public CompletionStage<List<Tower>> towers(boolean withSessions, boolean onlyOpenSessions) {
+    public CompletionStage<List<Listed>> towers(boolean withSessions, boolean onlyOpenSessions) {
         return access.database().ask(() -> {
-            List<Tower> towers = new ArrayList<>();
+            List<Listed> towers = new ArrayList<>();
             for (KnownTowers.Tower tower : known.load()) {
                 List<TowerSessions.Session> listed =
                         withSessions ? sessions.of(tower.id(), onlyOpenSessions, MAX_SESSIONS) : List.of();
-                towers.add(new Tower(tower.id(), tower.addresses(), tower.active(),
-                        sessions.count(tower.id(), onlyOpenSessions), listed.stream().map(TowerCalls::shown).toList()));
+                towers.add(new Listed(tower, sessions.count(tower.id(), onlyOpenSessions), listed));
             }
             return towers;
         });
     }
 
-    private static Session shown(TowerSessions.Session session) {
-        return new Session(session.id(), session.applied(), new Policy(session.maxUpdates(), session.feeratePerKw()));
-    }
-
-    @Override
+    /** Of all processes, since the first tower was added. */
     public CompletionStage<Stats> stats() {
-        return access.database().ask(counts::totals).thenApply(totals -> new Stats(totals.sent(), totals.pending(),
-                since(totals.oldestMs()).orElse(Duration.ZERO), totals.dropped(), since(totals.lastDroppedMs()),
-                totals.sessionsAcquired(), totals.sessionsExhausted()));
+        return access.database().ask(counts::totals).thenApply(totals -> new Stats(totals, clock.millis()));
     }
 
-    private Optional<Duration> since(long ms) {
-        return ms == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(Math.max(0, clock.millis() - ms)));
-    }
-
-    @Override
-    public Policy policy() {
-        return new Policy(settings.maxUpdates(), settings.feeratePerKw());
+    public TowerSettings settings() {
+        return settings;
     }
 }

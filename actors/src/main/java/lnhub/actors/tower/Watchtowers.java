@@ -9,7 +9,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
-import lnhub.actors.api.TowerApi;
 import lnhub.actors.entity.SecretSource;
 import lnhub.persistence.tables.TowerBacklog;
 import lnhub.persistence.tables.TowerList;
@@ -52,7 +51,7 @@ public final class Watchtowers implements RevokedStates {
      * @param process this one's id in the table of processes
      * @param calls how the API reaches the database, the transport and the other processes
      */
-    public TowerApi start(TowerSettings settings, TowerDialler dialler, String process, TowerCalls.Access calls)
+    public TowerCalls start(TowerSettings settings, TowerDialler dialler, String process, TowerCalls.Access calls)
             throws SQLException {
         KnownTowers known = new KnownTowers(settings.towers(), new TowerList(node.database()));
         known.load();

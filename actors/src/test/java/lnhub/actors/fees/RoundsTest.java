@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.FeeApi;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.directory.Tables;
 import lnhub.actors.forward.NodeChannels;
@@ -23,6 +22,7 @@ import lnhub.actors.rpc.TestStates;
 import lnhub.persistence.journal.TestDatabase;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.tables.Dialect;
+import lnhub.persistence.tables.FeeHistory;
 import lnhub.persistence.tables.FeeRounds;
 import lnhub.persistence.tables.ForwardingHistory;
 import lnhub.persistence.tables.Schema;
@@ -60,7 +60,7 @@ class RoundsTest {
         private final NodeChannels channels;
         private final Tables tables = Tables.of(database, Runnable::run);
         private final Rounds rounds;
-        private final FeeApi api;
+        private final FeeCalls api;
         /** A round waits for it after it has read its revision. */
         private CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
 
@@ -105,7 +105,7 @@ class RoundsTest {
             return this;
         }
 
-        List<FeeApi.Decided> decisions() {
+        List<FeeCalls.Decided> decisions() {
             return get(api.explain(ID)).decisions();
         }
 
@@ -140,9 +140,9 @@ class RoundsTest {
 
         Process next = new Process(Mode.AUTO, DEFAULTS, Duration.ZERO);
         assertThat(next.acceptedPpm()).containsExactly(520L, 400L);
-        assertThat(next.decisions()).extracting(FeeApi.Decided::result).containsExactly(
-                Optional.of(new FeeApi.Result(now, 1, 444_000_000, 178_600)), Optional.empty());
-        assertThat(get(next.api.samples(ID))).extracting(FeeApi.Sample::ppm).containsExactly(400L, 520L);
+        assertThat(next.decisions()).extracting(FeeCalls.Decided::result).containsExactly(
+                Optional.of(new FeeCalls.Result(now.toEpochMilli(), 1, 444_000_000, 178_600)), Optional.empty());
+        assertThat(get(next.api.samples(ID))).extracting(FeeHistory.Sample::ppm).containsExactly(400L, 520L);
 
         next.roundAfter(Duration.ofDays(5));
         assertThat(next.decisions().getLast().decision().inputs().lasting().outMsat())
@@ -155,7 +155,7 @@ class RoundsTest {
         Process process = new Process(Mode.SUGGEST).raiseFee();
 
         assertThat(process.acceptedPpm()).containsExactly(400L);
-        assertThat(process.decisions()).extracting(FeeApi.Decided::applied).containsExactly(false, false);
+        assertThat(process.decisions()).extracting(FeeCalls.Decided::applied).containsExactly(false, false);
         assertThat(get(process.api.overview()).channels().getFirst().last().orElseThrow().decision().premiumPpm())
                 .isEqualTo(120);
         assertThatThrownBy(() -> get(process.api.undo(ID))).hasMessageContaining("has not changed");
@@ -241,12 +241,12 @@ class RoundsTest {
 
         process.roundAfter(Duration.ofMinutes(minutes));
 
-        assertThat(get(process.api.overview()).lastRound().isPresent()).isEqualTo(runs);
+        assertThat(get(process.api.overview()).lastRoundMs() > 0).isEqualTo(runs);
     }
 
     @Test
     void pinningKeepsTheFeeAndEndsDiscountAndFormerFees() throws SQLException {
-        FeeApi.ChannelFees pinned = get(new Process(Mode.AUTO).raiseFee().api.pin(Optional.of(ID), true)).getFirst();
+        FeeCalls.ChannelFees pinned = get(new Process(Mode.AUTO).raiseFee().api.pin(Optional.of(ID), true)).getFirst();
 
         assertThat(pinned.now().control()).isEqualTo(Control.PINNED);
         assertThat(pinned.now().policy().inbound()).isEqualTo(InboundFee.NONE);
@@ -257,7 +257,7 @@ class RoundsTest {
     void undoReturnsToTheFeeBeforeOnceAndPinsIt() throws SQLException {
         Process process = new Process(Mode.AUTO).raiseFee();
 
-        FeeApi.ChannelFees undone = get(process.api.undo(ID));
+        FeeCalls.ChannelFees undone = get(process.api.undo(ID));
 
         assertThat(undone.now().policy()).isEqualTo(process.decisions().getLast().decision().before());
         assertThat(undone.now().control()).isEqualTo(Control.PINNED);
@@ -299,7 +299,7 @@ class RoundsTest {
 
         process.roundAfter(FeeRounds.KEPT_FOR);
 
-        assertThat(process.decisions()).extracting(FeeApi.Decided::at)
+        assertThat(process.decisions()).extracting(decided -> Instant.ofEpochMilli(decided.atMs()))
                 .containsExactly(now.minus(FeeRounds.KEPT_FOR), now);
         assertThat(get(process.api.samples(ID))).hasSize(2);
     }

@@ -9,9 +9,9 @@ import java.util.concurrent.CompletionStage;
 import lnhub.actors.api.Channel;
 import lnhub.actors.api.Htlc;
 import lnhub.actors.api.Limits;
-import lnhub.actors.api.NodeInfo;
 import lnhub.actors.api.PendingChannel;
 import lnhub.actors.api.PendingState;
+import lnhub.actors.directory.ChannelSummary;
 import lnhub.actors.peer.TestConnection;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
@@ -155,11 +155,11 @@ class ChannelQueriesTest extends HubFixture {
         assertThat(only().channelPoint()).isEqualTo(TestStates.funding(5));
         hub.chain.with(FakeChain.HEIGHT);
         NodeInfo info = TestHub.get(hub.nodeQueries.info());
-        assertThat(List.of(info.pendingChannels(), info.activeChannels(), info.inactiveChannels()))
-                .containsExactly(4, 1, 0);
+        assertThat(info.channels()).hasSize(5).filteredOn(ChannelSummary::open).extracting(ChannelSummary::connected)
+                .containsExactly(true);
         assertThat(info.blockTime().getEpochSecond()).isEqualTo(1_700_000_600L);
         assertThat(info.syncedToChain()).isTrue();
-        assertThat(info.network()).isEqualTo("regtest");
+        assertThat(info.facts().networkName()).isEqualTo("regtest");
     }
 
     /** Whoever wants it confirmed sooner, or published elsewhere, needs all of it. */

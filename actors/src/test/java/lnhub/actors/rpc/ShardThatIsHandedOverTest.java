@@ -26,10 +26,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import lnhub.actors.api.NodeMember;
 import lnhub.actors.cluster.Settled;
 import lnhub.actors.cluster.TestClusters;
 import lnhub.actors.directory.AllMembers;
+import lnhub.actors.directory.NodeMember;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.node.NodeRegistry;
@@ -137,7 +137,7 @@ class ShardThatIsHandedOverTest {
                 new Connections(_ -> true));
         MemberQueries queries = new MemberQueries(new ApiServices(oldest, null, null, new ApiServices.Channels(null,
                 alone, null, null, null, null, null, null, null), null, null, null, null, null, null, null, null, null,
-                null, null, null, null));
+                null, null, null));
         List<CompletableFuture<List<NodeMember>>> answers = IntStream.range(0, 200).mapToObj(i -> CompletableFuture
                 .supplyAsync(queries::list, CompletableFuture.delayedExecutor(7L * i, TimeUnit.MILLISECONDS))
                 .thenCompose(answer -> answer)).toList();

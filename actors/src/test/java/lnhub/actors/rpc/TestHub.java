@@ -186,7 +186,7 @@ public final class TestHub implements AutoCloseable {
                 feeds.forApi(false, _ -> CompletableFuture.completedFuture(7L)),
                 new ChannelSeal(new KryoCodec(NodeRegistry.create()), TestStates.bytes32(6)), () -> keptBackup,
                 TestStates.NODE_SIGNER,
-                () -> CompletableFuture.completedFuture(null), null, null);
+                () -> CompletableFuture.completedFuture(null), null);
         FundingAddresses addresses = new FundingAddresses();
         nodeQueries = new NodeQueries(services);
         peerCalls = new PeerCalls(services);

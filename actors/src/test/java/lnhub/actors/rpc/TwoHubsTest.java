@@ -20,7 +20,6 @@ import lnhub.actors.api.Channel;
 import lnhub.actors.api.ChannelEvent;
 import lnhub.actors.api.CloseChannel;
 import lnhub.actors.api.CloseUpdate;
-import lnhub.actors.api.NodeInfo;
 import lnhub.actors.api.OpenChannel;
 import lnhub.actors.api.OpenUpdate;
 import lnhub.actors.api.Peer;
@@ -31,6 +30,7 @@ import lnhub.actors.api.Refused;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.cluster.TestMember;
 import lnhub.actors.directory.AllMembers;
+import lnhub.actors.directory.ChannelSummary;
 import lnhub.actors.directory.DirectoryTiming;
 import lnhub.actors.directory.SharedDirectory;
 import lnhub.actors.forward.HoldingRelay;
@@ -148,8 +148,8 @@ class TwoHubsTest {
         assertThat(TestHub.get(asked.pendingChannels.pending())).singleElement().satisfies(pending ->
                 assertThat(pending.channelPoint()).isEqualTo(TestStates.funding(2)));
         NodeInfo info = TestHub.get(asked.nodeQueries.info());
-        assertThat(List.of(info.pendingChannels(), info.activeChannels(), info.inactiveChannels()))
-                .containsExactly(1, 1, 1);
+        assertThat(info.channels()).hasSize(3).filteredOn(ChannelSummary::open).extracting(ChannelSummary::connected)
+                .containsExactlyInAnyOrder(true, false);
 
         processes.getFirst().kill();
         assertThatThrownBy(() -> TestHub.get(asked.channelQueries.open())).cause().isInstanceOfSatisfying(Refused.class,

@@ -2,7 +2,7 @@ package lnhub.ops.api;
 
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.NodeMember;
+import lnhub.actors.directory.NodeMember;
 
 /** Which releases run the node, and the commit that ends an upgrade. */
 public interface Upgrades {

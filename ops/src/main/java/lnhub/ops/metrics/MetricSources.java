@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import lnhub.actors.api.FiguresApi.Figures;
-import lnhub.actors.api.NodeMember;
-import lnhub.actors.api.TowerApi;
 import lnhub.actors.api.WalletBalance;
+import lnhub.actors.directory.NodeMember;
+import lnhub.actors.rpc.Figures;
+import lnhub.actors.tower.TowerCalls;
 import lnhub.ops.page.DatabaseCheck;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 
@@ -19,6 +19,6 @@ import lnhub.protocol.channel.enforcement.PendingClaim;
  */
 public record MetricSources(Supplier<Figures> figures, Supplier<CompletionStage<List<PendingClaim>>> claims,
         IntSupplier mempoolMinimum, Supplier<CompletionStage<WalletBalance>> wallet,
-        Supplier<CompletionStage<List<NodeMember>>> members, Supplier<CompletionStage<TowerApi.Stats>> towers,
+        Supplier<CompletionStage<List<NodeMember>>> members, Supplier<CompletionStage<TowerCalls.Stats>> towers,
         Supplier<List<DatabaseCheck>> databaseChecks) {
 }

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.actors.api.FiguresApi.ChainFigures;
-import lnhub.actors.api.FiguresApi.ChannelFigures;
-import lnhub.actors.api.FiguresApi.Figures;
-import lnhub.actors.api.FiguresApi.Held;
-import lnhub.actors.api.FiguresApi.JournalFigures;
-import lnhub.actors.api.FiguresApi.Sum;
-import lnhub.actors.api.NodeMember;
-import lnhub.actors.api.TowerApi;
 import lnhub.actors.api.WalletBalance;
+import lnhub.actors.directory.NodeMember;
+import lnhub.actors.forward.ForwardCounts.Sum;
+import lnhub.actors.rpc.Figures;
+import lnhub.actors.rpc.Figures.ChainFigures;
+import lnhub.actors.rpc.Figures.ChannelFigures;
+import lnhub.actors.rpc.Figures.Held;
+import lnhub.actors.rpc.Figures.JournalFigures;
+import lnhub.actors.tower.TowerCalls;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.channel.enforcement.PendingClaim.WaitsFor;
 
@@ -30,7 +30,7 @@ final class NodeCollector implements MultiCollector {
     private final Latest<WalletBalance> wallet;
     private final Latest<List<NodeMember>> members;
     private final Latest<List<PendingClaim>> claims;
-    private final Latest<TowerApi.Stats> towers;
+    private final Latest<TowerCalls.Stats> towers;
 
     NodeCollector(MetricSources sources) {
         this.sources = sources;
@@ -92,9 +92,9 @@ final class NodeCollector implements MultiCollector {
 
     private static void journal(Samples samples, JournalFigures journal) {
         samples.durations(Metric.JOURNAL_DURATION, journal.writes());
-        samples.count(Metric.JOURNAL_TRANSACTIONS, journal.transactions());
-        samples.count(Metric.JOURNAL_EVENTS, journal.events());
-        samples.count(Metric.JOURNAL_BYTES, journal.bytes());
+        samples.count(Metric.JOURNAL_TRANSACTIONS, journal.written().transactions());
+        samples.count(Metric.JOURNAL_EVENTS, journal.written().events());
+        samples.count(Metric.JOURNAL_BYTES, journal.written().bytes());
         samples.gauge(Metric.JOURNAL_LAG, journal.lagMs() / MS_PER_SECOND);
     }
 
@@ -130,11 +130,11 @@ final class NodeCollector implements MultiCollector {
         samples.gauge(Metric.PROMISED_FEERATE, balance.promisedSatPerVbyte());
     }
 
-    private static void towers(Samples samples, TowerApi.Stats stats) {
-        samples.gauge(Metric.TOWER_BACKLOG, stats.pending());
+    private static void towers(Samples samples, TowerCalls.Stats stats) {
+        samples.gauge(Metric.TOWER_BACKLOG, stats.totals().pending());
         samples.gauge(Metric.TOWER_WAIT, stats.longestWait().toSeconds());
-        samples.count(Metric.TOWER_SENT, stats.sent());
-        samples.count(Metric.TOWER_DROPPED, stats.dropped());
+        samples.count(Metric.TOWER_SENT, stats.totals().sent());
+        samples.count(Metric.TOWER_DROPPED, stats.totals().dropped());
     }
 
     private static void members(Samples samples, List<NodeMember> members) {

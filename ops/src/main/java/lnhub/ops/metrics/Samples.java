@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import lnhub.actors.api.FiguresApi.Durations;
+import lnhub.persistence.journal.Durations.Histogram;
 
 /** The values of one scrape, gathered by metric. */
 final class Samples {
@@ -33,7 +33,7 @@ final class Samples {
                 .dataPoint(GaugeDataPointSnapshot.builder().value(value).labels(metric.with(labels)).build());
     }
 
-    void durations(Metric metric, Durations took) {
+    void durations(Metric metric, Histogram took) {
         histograms.add(HistogramSnapshot.builder().name(metric.title()).help(metric.help())
                 .dataPoint(HistogramDataPointSnapshot.builder()
                         .classicHistogramBuckets(ClassicHistogramBuckets.of(took.ends(), took.counts()))

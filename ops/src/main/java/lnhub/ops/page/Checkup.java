@@ -10,11 +10,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import lnhub.actors.api.Channel;
 import lnhub.actors.api.Htlc;
-import lnhub.actors.api.NodeInfo;
-import lnhub.actors.api.NodeMember;
 import lnhub.actors.api.PendingChannel;
-import lnhub.actors.api.TowerApi;
 import lnhub.actors.api.WalletBalance;
+import lnhub.actors.directory.NodeMember;
+import lnhub.actors.rpc.NodeInfo;
+import lnhub.actors.tower.TowerCalls;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 
 /** Whether everything is well, and if not, what somebody should do about it. */
@@ -39,7 +39,7 @@ public final class Checkup {
      */
     public record Facts(Optional<NodeInfo> info, List<NodeMember> members, Optional<List<Channel>> channels,
             List<PendingChannel> pending, Optional<WalletBalance> wallet, List<String> failures,
-            Optional<TowerApi.Stats> towers) {
+            Optional<TowerCalls.Stats> towers) {
 
         private int height() {
             return info.map(NodeInfo::blockHeight).orElse(0);
@@ -124,15 +124,15 @@ public final class Checkup {
         }
     }
 
-    private static void towers(TowerApi.Stats stats, List<Finding> findings) {
+    private static void towers(TowerCalls.Stats stats, List<Finding> findings) {
         if (stats.sinceDropped().filter(since -> since.compareTo(DROPS_SHOWN_FOR) < 0).isPresent()) {
             findings.add(new Finding(true, "Revoked states were dropped in the last 24 hours, and no watchtower"
                     + " has them.", "The backlog was full. Add a faster tower, or raise hub.watchtowers.max-backlog."));
         }
         if (stats.longestWait().compareTo(LATE_FOR_TOWER) >= 0) {
             findings.add(new Finding(true, String.format(Locale.ROOT,
-                    "The watchtower backlog is %,d, and its oldest state has waited for %,d minutes.", stats.pending(),
-                    stats.longestWait().toMinutes()),
+                    "The watchtower backlog is %,d, and its oldest state has waited for %,d minutes.",
+                    stats.totals().pending(), stats.longestWait().toMinutes()),
                     "The log says why a tower fails. Repair it, or add another with \"hub wtclient add\"."));
         }
     }

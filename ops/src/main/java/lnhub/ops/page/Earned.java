@@ -5,8 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.Channel;
+import lnhub.actors.books.BookCalls;
+import lnhub.persistence.tables.BookSums;
 import lnhub.protocol.books.Account;
 import lnhub.protocol.transactions.OutPoint;
 
@@ -15,13 +16,13 @@ import lnhub.protocol.transactions.OutPoint;
  *
  * @param accounts by each channel's latest funding
  */
-public record Earned(BooksApi.Report report, Map<OutPoint, Account> accounts) {
+public record Earned(BookCalls.Report report, Map<OutPoint, Account> accounts) {
     /** Of the charts, and of the channels in an overview. */
     public static final int DAYS = 14;
     public static final Earned NOTHING =
-            of(new BooksApi.Report(LocalDate.EPOCH, LocalDate.EPOCH, Map.of(), Map.of(), List.of()));
+            of(new BookCalls.Report(LocalDate.EPOCH, LocalDate.EPOCH, Map.of(), Map.of(), List.of()));
 
-    public static Earned of(BooksApi.Report report) {
+    public static Earned of(BookCalls.Report report) {
         Map<OutPoint, Account> accounts = new HashMap<>();
         // An opening that was given up may have named the output of an open channel.
         report.names().forEach((account, name) -> accounts.merge(name.label().funding(), account,
@@ -33,7 +34,7 @@ public record Earned(BooksApi.Report report, Map<OutPoint, Account> accounts) {
         return Optional.ofNullable(accounts.get(channel.channelPoint()));
     }
 
-    public BooksApi.Figures of(Channel channel) {
-        return account(channel).map(report::of).orElse(BooksApi.Figures.ZERO);
+    public BookSums.Figures of(Channel channel) {
+        return account(channel).map(report::of).orElse(BookSums.Figures.ZERO);
     }
 }

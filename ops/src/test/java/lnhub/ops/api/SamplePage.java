@@ -1,13 +1,14 @@
 package lnhub.ops.api;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static lnhub.ops.page.SampleNode.HASH;
 import static lnhub.ops.page.SampleNode.PEER;
 import static lnhub.ops.page.SampleNode.SCID;
 import static lnhub.ops.page.SampleNode.TIME;
+import static lnhub.persistence.tables.BookSums.DAY_MS;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -21,9 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.Channel;
-import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.FeeRates;
 import lnhub.actors.api.Forward;
 import lnhub.actors.api.GraphEdge;
@@ -33,13 +32,16 @@ import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.RoutingApi;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
+import lnhub.actors.books.BookCalls;
+import lnhub.actors.fees.FeeCalls;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ServerAccess;
-import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.page.SampleNode;
-import lnhub.ops.service.node.MacaroonCalls;
+import lnhub.ops.service.node.MacaroonService;
 import lnhub.ops.service.page.PageService;
 import lnhub.ops.service.page.PageSources;
+import lnhub.persistence.tables.BookSums;
+import lnhub.persistence.tables.FeeHistory.Sample;
 import lnhub.protocol.books.Account;
 import lnhub.protocol.books.ChannelLabel;
 import lnhub.protocol.books.Totals;
@@ -75,12 +77,9 @@ public final class SamplePage {
     /** Serves the page's RPCs, and BakeMacaroon for its link. */
     public ApiServer serve(Path folder) throws IOException {
         ServerAccess access = TestAccess.open(folder, "seed", new TestAccess.Ids());
-        Rpcs rpcs = new Rpcs().unary(LightningGrpc.getBakeMacaroonMethod(),
-                new MacaroonCalls(access, TestAccess.PROCESS.upgrades())::bake);
-        new PageService(sources(), TestAccess.PROCESS).register(rpcs);
-        return ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT,
-                rpcs.services(),
-                access);
+        Rpcs rpcs = Rpcs.of(new MacaroonService(access, TestAccess.PROCESS.upgrades()),
+                new PageService(sources(), TestAccess.PROCESS));
+        return ApiServer.start(TestAccess.ANY_PORT, TestAccess.ANY_PORT, rpcs.services(), access);
     }
 
     public void publish(HtlcEvent event) {
@@ -120,38 +119,39 @@ public final class SamplePage {
     }
 
     private static PageSources.Fees fees() {
-        ChannelRef ref = new ChannelRef(SampleNode.HASH);
+        long atMs = TIME.toEpochMilli();
+        ChannelRef ref = new ChannelRef(HASH);
         RelayPolicy raised = new RelayPolicy(1_000, 520, 80, 1, 250_000_000, new InboundFee(0, -120));
         Flow flow = new Flow(10_000_000, 110_000_000, 44_000);
         var decision = new FeeDecision(ref, PEER, List.of(Rule.SCARCE, Rule.VALVE),
                 new Inputs(1_000_000_000, 200_000_000, flow, flow, 300, 250), 400, 120,
                 new RelayPolicy(1_000, 400, 80, 1, 1_000_000_000), raised);
-        var channel = new FeeApi.ChannelFees(SCID, PEER, new PeerSignals.Channel(ref, 1_000_000_000, 150_000_000,
+        var channel = new FeeCalls.ChannelFees(SCID, PEER, new PeerSignals.Channel(ref, 1_000_000_000, 150_000_000,
                 1_000_000_000, raised, PeerSignals.Control.ENGINE),
-                Optional.of(new FeeApi.Decided(TIME, true, decision, Optional.empty())));
-        return new PageSources.Fees(now(new FeeApi.Overview(
-                new FeeSettings(FeeSettings.Mode.AUTO, 10, 5_000, true, 10_000_000), Optional.of(TIME),
+                Optional.of(new FeeCalls.Decided(atMs, true, decision, Optional.empty())));
+        return new PageSources.Fees(now(new FeeCalls.Overview(
+                new FeeSettings(FeeSettings.Mode.AUTO, 10, 5_000, true, 10_000_000), atMs,
                 List.of(channel), 12_000, List.of())), _ -> completedFuture(List.of(
-                        new FeeApi.Sample(TIME.minus(Duration.ofDays(1)), 400, 600_000_000, 9, 300_000_000, 129_000),
-                        new FeeApi.Sample(TIME, 520, 200_000_000, 7, 400_000_000, 167_000),
-                        new FeeApi.Sample(TIME.plus(Duration.ofDays(2)), 520, 150_000_000, 3, 50_000_000, 29_000))));
+                        new Sample(HASH, atMs - DAY_MS, 400, 600_000_000, 9, 300_000_000, 129_000),
+                        new Sample(HASH, atMs, 520, 200_000_000, 7, 400_000_000, 167_000),
+                        new Sample(HASH, atMs + 2 * DAY_MS, 520, 150_000_000, 3, 50_000_000, 29_000))));
     }
 
-    private CompletionStage<BooksApi.Report> report(Optional<LocalDate> from, Optional<LocalDate> to) {
+    private CompletionStage<BookCalls.Report> report(Optional<LocalDate> from, Optional<LocalDate> to) {
         LocalDate last = to.orElse(LocalDate.now(ZoneOffset.UTC));
         LocalDate first = from.orElse(last.minusDays(999));
         long days = last.toEpochDay() - first.toEpochDay() + 1;
-        Map<Account, BooksApi.Figures> figures = new HashMap<>();
-        Map<Account, BooksApi.Name> names = new HashMap<>();
+        Map<Account, BookSums.Figures> figures = new HashMap<>();
+        Map<Account, BookCalls.Name> names = new HashMap<>();
         for (int number = 0; number < channels.size() + CLOSED_CHANNELS; number++) {
             boolean closed = number >= channels.size();
             Channel channel = SampleNode.channel(number);
             Account account = Account.of(new ChannelRef(Bytes32.fromHex("%064x".formatted(number + 1_000))));
-            figures.put(account, new BooksApi.Figures(totals(days, 1_000L * number), 1e9 * days));
-            names.put(account, new BooksApi.Name(new ChannelLabel(PEER, channel.shortChannelId(),
+            figures.put(account, new BookSums.Figures(totals(days, 1_000L * number), 1e9 * days));
+            names.put(account, new BookCalls.Name(new ChannelLabel(PEER, channel.shortChannelId(),
                     channel.channelPoint(), channel.capacitySat()), closed ? "gone" : peerAlias, closed));
         }
-        return completedFuture(new BooksApi.Report(first, last, figures, names, List.of()));
+        return completedFuture(new BookCalls.Report(first, last, figures, names, List.of()));
     }
 
     private static CompletionStage<List<Totals>> totalsSince(List<LocalDate> days) {
@@ -160,9 +160,9 @@ public final class SamplePage {
                 days.stream().map(day -> totals(Math.min(1_000, today - day.toEpochDay() + 1), 5_000)).toList());
     }
 
-    private static CompletionStage<List<BooksApi.Day>> days(Set<Account> accounts, LocalDate from, LocalDate to) {
+    private static CompletionStage<List<BookSums.Day>> days(Set<Account> accounts, LocalDate from, LocalDate to) {
         return completedFuture(from.datesUntil(to.plusDays(1)).flatMap(date ->
-                accounts.stream().map(account -> new BooksApi.Day(date, account, totals(1, 0)))).toList());
+                accounts.stream().map(account -> new BookSums.Day(date, account, totals(1, 0)))).toList());
     }
 
     private static Totals totals(long days, long chainFeeMsat) {

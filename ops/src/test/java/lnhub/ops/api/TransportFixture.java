@@ -30,9 +30,8 @@ import lnhub.ops.FakeUpgrades;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ClientAccess;
 import lnhub.ops.access.ServerAccess;
-import lnhub.ops.hubrpc.HubGrpc;
 import lnhub.ops.lnrpc.LightningGrpc;
-import lnhub.ops.service.node.MacaroonCalls;
+import lnhub.ops.service.node.MacaroonService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,13 +89,7 @@ public abstract class TransportFixture {
 
     /** The real ones, since they need no node. */
     static Rpcs macaroonRpcs(ServerAccess access) {
-        MacaroonCalls calls = new MacaroonCalls(access, new FakeUpgrades(Integer.MAX_VALUE));
-        return new Rpcs().unary(LightningGrpc.getBakeMacaroonMethod(), calls::bake)
-                .unary(LightningGrpc.getListMacaroonIDsMethod(), _ -> calls.ids())
-                .unary(LightningGrpc.getDeleteMacaroonIDMethod(), request -> calls.delete(request.getRootKeyId()))
-                .immediate(LightningGrpc.getListPermissionsMethod(), _ -> MacaroonCalls.permissions())
-                .immediate(LightningGrpc.getCheckMacaroonPermissionsMethod(), calls::check)
-                .unary(HubGrpc.getRotateMacaroonsMethod(), _ -> calls.rotate());
+        return Rpcs.of(new MacaroonService(access, new FakeUpgrades(Integer.MAX_VALUE)));
     }
 
     static List<ServerServiceDefinition> withAllOthers(Rpcs rpcs, Consumer<Received> received) {

@@ -12,9 +12,7 @@ import lnhub.ops.TestAccess;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.api.ApiServer;
 import lnhub.ops.api.Rpcs;
-import lnhub.ops.hubrpc.HubGrpc;
-import lnhub.ops.lnrpc.LightningGrpc;
-import lnhub.ops.service.node.MacaroonCalls;
+import lnhub.ops.service.node.MacaroonService;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,12 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VerbsAccessTest extends VerbsFixture {
     @Override
     void register(Rpcs rpcs, ServerAccess access) {
-        MacaroonCalls macaroons = new MacaroonCalls(access, TestAccess.PROCESS.upgrades());
-        rpcs.unary(LightningGrpc.getBakeMacaroonMethod(), macaroons::bake)
-                .unary(LightningGrpc.getListMacaroonIDsMethod(), request -> macaroons.ids())
-                .unary(LightningGrpc.getDeleteMacaroonIDMethod(), request -> macaroons.delete(request.getRootKeyId()))
-                .immediate(LightningGrpc.getListPermissionsMethod(), request -> MacaroonCalls.permissions())
-                .unary(HubGrpc.getRotateMacaroonsMethod(), request -> macaroons.rotate());
+        new MacaroonService(access, TestAccess.PROCESS.upgrades()).register(rpcs);
     }
 
     @Test

@@ -5,32 +5,32 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import lnhub.actors.api.FiguresApi.Carried;
-import lnhub.actors.api.FiguresApi.ChainFigures;
-import lnhub.actors.api.FiguresApi.ChannelFigures;
-import lnhub.actors.api.FiguresApi.ChannelState;
-import lnhub.actors.api.FiguresApi.Durations;
-import lnhub.actors.api.FiguresApi.Failure;
-import lnhub.actors.api.FiguresApi.Fault;
-import lnhub.actors.api.FiguresApi.Figures;
-import lnhub.actors.api.FiguresApi.Held;
-import lnhub.actors.api.FiguresApi.JournalFigures;
-import lnhub.actors.api.FiguresApi.Name;
-import lnhub.actors.api.FiguresApi.Sum;
+import lnhub.actors.forward.Fault;
+import lnhub.actors.forward.ForwardCounts.Carried;
+import lnhub.actors.forward.ForwardCounts.Failure;
+import lnhub.actors.forward.ForwardCounts.Sum;
+import lnhub.actors.rpc.Figures;
+import lnhub.actors.rpc.Figures.ChainFigures;
+import lnhub.actors.rpc.Figures.ChannelFigures;
+import lnhub.actors.rpc.Figures.ChannelState;
+import lnhub.actors.rpc.Figures.Held;
+import lnhub.actors.rpc.Figures.JournalFigures;
+import lnhub.actors.rpc.Figures.Name;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.page.SampleNode;
+import lnhub.persistence.journal.CountedJournal.Written;
+import lnhub.persistence.journal.Durations.Histogram;
 import lnhub.protocol.units.ShortChannelId;
 
 /** Sources that have a value for every metric. */
 final class SampleMetrics {
     private static final Sum SUM = new Sum(3, 4_500);
-    private static final Durations DURATIONS =
-            new Durations(List.of(0.001, 0.002, Double.POSITIVE_INFINITY), List.of(5L, 6L, 7L), 1.5);
+    private static final Histogram DURATIONS =
+            new Histogram(List.of(0.001, 0.002, Double.POSITIVE_INFINITY), List.of(5L, 6L, 7L), 1.5);
 
     int namedChannels = 1;
     int mempoolMinimum = 253;
@@ -44,7 +44,10 @@ final class SampleMetrics {
     }
 
     private <T> CompletionStage<T> unlessFailing(T value) {
-        return failing ? CompletableFuture.failedFuture(new TimeoutException()) : completedFuture(value);
+        if (failing) {
+            throw Refusals.unavailable("not now");
+        }
+        return completedFuture(value);
     }
 
     private Figures figures() {
@@ -53,7 +56,7 @@ final class SampleMetrics {
         return new Figures(every(ChannelState.values(), 2),
                 Stream.concat(names, Stream.of(Optional.<Name>empty())).map(SampleMetrics::channel).toList(),
                 Map.of(new Failure(Fault.BEYOND, "unread"), 8L, new Failure(Fault.PAYER, "fee_insufficient"), 9L),
-                DURATIONS, new JournalFigures(10, 11, 12, DURATIONS, 13),
+                DURATIONS, new JournalFigures(new Written(10, 11, 12), DURATIONS, 13),
                 new ChainFigures(250, SampleNode.TIME, SampleNode.TIME, 2));
     }
 

@@ -2,16 +2,19 @@ package lnhub.ops.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import lnhub.actors.api.NodeMember;
-import lnhub.actors.api.NodeMember.State;
 import lnhub.actors.api.PendingChannel;
 import lnhub.actors.api.PendingState;
-import lnhub.actors.api.TowerApi;
 import lnhub.actors.api.WalletBalance;
+import lnhub.actors.directory.MemberLoad;
+import lnhub.actors.directory.NodeMember;
+import lnhub.actors.directory.NodeMember.State;
+import lnhub.actors.tower.TowerCalls;
+import lnhub.persistence.tables.TowerCounts;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +30,7 @@ class CheckupTest {
 
     private static NodeMember member(State state, int moving, long lagMs) {
         return new NodeMember("10.0.0.1:25520", state, true, Optional.of(new NodeMember.Hosted(64, moving, 1)),
-                Optional.of(new NodeMember.Load(1, 0.1, 1, 2, lagMs)));
+                Optional.of(new MemberLoad(1, 0.1, 1, 2, lagMs)));
     }
 
     private List<Finding> findings(boolean synced, NodeMember member, List<PendingChannel> pending,
@@ -113,8 +116,11 @@ class CheckupTest {
     @CsvSource({"9, , ''", "10, , 'The watchtower backlog is 1,200, and its oldest state has waited for 10 minutes.'",
         "0, 23, 'Revoked states were dropped in the last 24 hours, and no watchtower has them.'", "0, 24, ''"})
     void aBacklogThatGrowsAndDroppedStatesNeedTheOperator(int waitedMinutes, Integer droppedHoursAgo, String what) {
-        TowerApi.Stats stats = new TowerApi.Stats(5, 1_200, Duration.ofMinutes(waitedMinutes), 3,
-                Optional.ofNullable(droppedHoursAgo).map(Duration::ofHours), 1, 0);
+        Instant now = SampleNode.TIME;
+        var stats = new TowerCalls.Stats(new TowerCounts.Totals(5, 1_200,
+                now.minus(waitedMinutes, ChronoUnit.MINUTES).toEpochMilli(), 3,
+                droppedHoursAgo == null ? 0 : now.minus(droppedHoursAgo, ChronoUnit.HOURS).toEpochMilli(), 1, 0),
+                now.toEpochMilli());
 
         List<Finding> found = checkup.findings(new Checkup.Facts(Optional.empty(), List.of(), Optional.empty(),
                 List.of(), Optional.empty(), List.of(), Optional.of(stats)));

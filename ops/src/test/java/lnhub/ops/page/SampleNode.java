@@ -1,5 +1,6 @@
 package lnhub.ops.page;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -8,15 +9,22 @@ import java.util.stream.Stream;
 import lnhub.actors.api.Channel;
 import lnhub.actors.api.Htlc;
 import lnhub.actors.api.Limits;
-import lnhub.actors.api.NodeInfo;
-import lnhub.actors.api.NodeMember;
+import lnhub.actors.api.NodePortrait;
 import lnhub.actors.api.PendingChannel;
 import lnhub.actors.api.PendingState;
-import lnhub.actors.api.TowerApi;
 import lnhub.actors.api.WalletBalance;
+import lnhub.actors.chain.Tip;
+import lnhub.actors.directory.MemberLoad;
+import lnhub.actors.directory.NodeMember;
+import lnhub.actors.rpc.NodeInfo;
+import lnhub.actors.services.NodeFacts;
+import lnhub.actors.tower.TowerCalls;
+import lnhub.persistence.tables.TowerCounts;
 import lnhub.protocol.channel.enforcement.PendingClaim;
+import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -33,15 +41,15 @@ public final class SampleNode {
     public static final ShortChannelId SCID = ShortChannelId.of(103, 1, 1);
     public static final Instant TIME = Instant.ofEpochSecond(1_700_000_000, 5);
     public static final WalletBalance WALLET = new WalletBalance(70, 20, 10, 5, 1_875);
-    public static final TowerApi.Stats TOWERS =
-            new TowerApi.Stats(40, 2, Duration.ofSeconds(1), 0, Optional.empty(), 1, 0);
+    public static final TowerCalls.Stats TOWERS =
+            new TowerCalls.Stats(new TowerCounts.Totals(40, 2, 1_000, 0, 0, 1, 0), 2_000);
     public static final List<DatabaseCheck> DATABASE = List.of(
             new DatabaseCheck("fsync", false, "It does not flush.", "Turn fsync on."),
             new DatabaseCheck("standby", true, "A standby is asynchronous.", "Wait for it."));
     public static final List<NodeMember> MEMBERS = List.of(
             new NodeMember("10.0.0.1:25520", NodeMember.State.UP, true,
                     Optional.of(new NodeMember.Hosted(40, 8, 1_200)),
-                    Optional.of(new NodeMember.Load(300, 1.25, 300L << 20, 1_024L << 20, 3))),
+                    Optional.of(new MemberLoad(300, 1.25, 300L << 20, 1_024L << 20, 3))),
             new NodeMember("10.0.0.2:25520", NodeMember.State.UNREACHABLE, false, Optional.empty(), Optional.empty()));
     /** One is timelocked, one lacks a fee, and one is unconfirmed. */
     public static final List<PendingClaim> CLAIMS = List.of(
@@ -56,8 +64,10 @@ public final class SampleNode {
     }
 
     public static NodeInfo info(boolean synced) {
-        return new NodeInfo(ID, "sample \u0007", 0x3399ff, "0.1.0", "regtest", 110, HASH, TIME, synced, true, 0, 1, 0,
-                1, List.of(), Features.EMPTY);
+        NodeFacts facts = new NodeFacts(ID, "0.1.0", InvoiceNetwork.REGTEST, "regtest", HASH, List.of(), Features.EMPTY,
+                ChannelPolicy.DEFAULT, Clock.systemUTC());
+        return new NodeInfo(facts, new NodePortrait("sample", 0x3399ff, List.of()), new Tip(110, HASH), TIME, synced,
+                true, List.of(), 1, List.of());
     }
 
     /** Number 0 is {@link #SCID}. Number 999 has a balance of eleven digits, and every fifth is offline. */

@@ -37,4 +37,12 @@ public final class Durations {
     public double seconds() {
         return nanos.sum() / NANOS_PER_SECOND;
     }
+
+    /** @param ends see {@link Durations#ENDS} @param counts in each class alone */
+    public record Histogram(List<Double> ends, List<Long> counts, double sumSeconds) {
+    }
+
+    public Histogram histogram() {
+        return new Histogram(ENDS, counts(), seconds());
+    }
 }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -40,8 +41,17 @@ public final class BookSums {
 
     /** @param msatDays the sum of the balances at the end of each day */
     public record Figures(Totals totals, double msatDays) {
-        Figures plus(Figures other) {
+        public static final Figures ZERO = new Figures(Totals.ZERO, 0);
+        private static final int YEAR_DAYS = 365;
+
+        public Figures plus(Figures other) {
             return new Figures(totals.plus(other.totals), msatDays + other.msatDays);
+        }
+
+        /** Profit over the average balance, for a year; empty if we had no balance. */
+        public OptionalDouble yearlyReturn() {
+            return msatDays < 1 ? OptionalDouble.empty()
+                    : OptionalDouble.of(totals.profitMsat() / msatDays * YEAR_DAYS);
         }
     }
 

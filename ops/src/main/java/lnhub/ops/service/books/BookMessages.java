@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import lnhub.actors.api.BooksApi;
+import lnhub.actors.books.BookCalls;
 import lnhub.ops.api.Messages;
 import lnhub.ops.hubrpc.BooksAccount;
 import lnhub.ops.hubrpc.BooksDay;
@@ -17,6 +17,7 @@ import lnhub.ops.hubrpc.BooksLine;
 import lnhub.ops.hubrpc.BooksReportResponse;
 import lnhub.ops.hubrpc.BooksTotals;
 import lnhub.ops.hubrpc.CheckBooksResponse;
+import lnhub.persistence.tables.BookSums;
 import lnhub.protocol.books.Account;
 import lnhub.protocol.books.ChannelLabel;
 import lnhub.protocol.books.Entry;
@@ -25,9 +26,9 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
 
 /** The books in their messages. @param names of the channels' accounts */
-public record BookMessages(Map<Account, BooksApi.Name> names) {
+public record BookMessages(Map<Account, BookCalls.Name> names) {
     BooksAccount account(Account account) {
-        BooksApi.Name name = names.get(account);
+        BookCalls.Name name = names.get(account);
         if (name == null) {
             return BooksAccount.newBuilder().setName(account.toString()).build();
         }
@@ -39,7 +40,7 @@ public record BookMessages(Map<Account, BooksApi.Name> names) {
     }
 
     private String name(Account account) {
-        return Optional.ofNullable(names.get(account)).map(BooksApi.Name::label).map(label ->
+        return Optional.ofNullable(names.get(account)).map(BookCalls.Name::label).map(label ->
                         label.id().map(ShortChannelId::toString).orElseGet(() -> Messages.outPoint(label.funding())))
                 .orElseGet(account::toString);
     }
@@ -53,14 +54,14 @@ public record BookMessages(Map<Account, BooksApi.Name> names) {
                 .setPaymentFeeMsat(totals.paymentFeeMsat()).setBalanceChangeMsat(totals.changeMsat()).build();
     }
 
-    public BooksReportResponse report(BooksApi.Report report, boolean byPeer) {
+    public BooksReportResponse report(BookCalls.Report report, boolean byPeer) {
         Set<PublicKey> withOpenChannel = names.values().stream().filter(name -> !name.closed())
                 .map(name -> name.label().peer()).collect(Collectors.toSet());
-        Map<BooksAccount, BooksApi.Figures> lines = new HashMap<>();
+        Map<BooksAccount, BookSums.Figures> lines = new HashMap<>();
         report.accounts().forEach((account, figures) -> {
             if (!account.equals(Account.NODE)) {
                 lines.merge(byPeer && names.containsKey(account) ? peer(names.get(account), withOpenChannel)
-                        : account(account), figures, BooksApi.Figures::plus);
+                        : account(account), figures, BookSums.Figures::plus);
             }
         });
         return BooksReportResponse.newBuilder().setFrom(report.from().toString()).setTo(report.to().toString())
@@ -71,13 +72,13 @@ public record BookMessages(Map<Account, BooksApi.Name> names) {
                 .addAllWarnings(report.warnings()).build();
     }
 
-    private static BooksAccount peer(BooksApi.Name name, Set<PublicKey> withOpenChannel) {
+    private static BooksAccount peer(BookCalls.Name name, Set<PublicKey> withOpenChannel) {
         PublicKey peer = name.label().peer();
         return BooksAccount.newBuilder().setName(peer.toHex()).setPubKey(peer.toHex()).setPeerAlias(name.peerAlias())
                 .setClosed(!withOpenChannel.contains(peer)).build();
     }
 
-    private static BooksLine line(BooksAccount account, BooksApi.Figures figures, long days) {
+    private static BooksLine line(BooksAccount account, BookSums.Figures figures, long days) {
         return BooksLine.newBuilder().setAccount(account).setTotals(totals(figures.totals()))
                 .setAverageBalanceMsat(Math.round(figures.msatDays() / days))
                 .setYearlyReturnPercent(100 * figures.yearlyReturn().orElse(0)).build();
@@ -89,12 +90,12 @@ public record BookMessages(Map<Account, BooksApi.Name> names) {
                 .setAccount(account(entry.about())).setReference(entry.reference()).setMemo(entry.memo()).build();
     }
 
-    BooksDay day(BooksApi.Day day) {
+    BooksDay day(BookSums.Day day) {
         return BooksDay.newBuilder().setDate(day.date().toString()).setAccount(account(day.account()))
                 .setTotals(totals(day.totals())).build();
     }
 
-    public CheckBooksResponse check(BooksApi.Check check) {
+    public CheckBooksResponse check(BookCalls.Check check) {
         return CheckBooksResponse.newBuilder().setBalanced(check.differences().isEmpty()).setAccounts(check.accounts())
                 .addAllDifferences(check.differences().stream().map(each -> BooksDifference.newBuilder()
                         .setAccount(account(each.account())).setBooksMsat(each.booksMsat())

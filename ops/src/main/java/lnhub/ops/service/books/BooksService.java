@@ -1,15 +1,13 @@
 package lnhub.ops.service.books;
 
-import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.BooksApi;
+import lnhub.actors.books.BookCalls;
 import lnhub.actors.services.Refusals;
-import lnhub.ops.api.Answers;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
@@ -28,33 +26,29 @@ import lnhub.protocol.units.TimeSpan;
 /** The books, and the deletion of old forwards from the history. */
 public final class BooksService implements RpcService {
     private static final LocalDate LAST_DAY = LocalDate.of(9999, 12, 31);
-    /** A page is named by its first millisecond, plus this bit for {@link BooksApi.Page#summed}. */
+    /** A page is named by its first millisecond, plus this bit for {@link BookCalls.Page#summed}. */
     private static final long SUMMED = 1L << 52;
 
-    private final BooksApi books;
+    private final BookCalls books;
 
-    public BooksService(BooksApi books) {
+    public BooksService(BookCalls books) {
         this.books = books;
     }
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(BooksGrpc.getBooksReportMethod(), this::booksReport);
-        rpcs.streaming(BooksGrpc.getExportBooksMethod(), this::exportBooks);
-        rpcs.streaming(BooksGrpc.getCheckBooksMethod(), this::checkBooks);
-        rpcs.streaming(RouterGrpc.getDeleteForwardingHistoryMethod(), this::deleteForwardingHistory);
+        rpcs.unary(BooksGrpc.getBooksReportMethod(), this::booksReport);
+        rpcs.unary(BooksGrpc.getExportBooksMethod(), this::exportBooks);
+        rpcs.unary(BooksGrpc.getCheckBooksMethod(), this::checkBooks);
+        rpcs.unary(RouterGrpc.getDeleteForwardingHistoryMethod(), this::deleteForwardingHistory);
     }
 
-    private void booksReport(BooksReportRequest request, StreamObserver<BooksReportResponse> caller) {
-        Answers.one(caller, () -> books.report(date("from", request.getFrom()), date("to", request.getTo())),
-                report -> new BookMessages(report.names()).report(report, request.getByPeer()));
+    private CompletionStage<BooksReportResponse> booksReport(BooksReportRequest request) {
+        return books.report(date("from", request.getFrom()), date("to", request.getTo()))
+                .thenApply(report -> new BookMessages(report.names()).report(report, request.getByPeer()));
     }
 
-    private void exportBooks(ExportBooksRequest request, StreamObserver<ExportBooksResponse> caller) {
-        Answers.one(caller, () -> export(request), ExportBooksResponse.Builder::build);
-    }
-
-    private CompletionStage<ExportBooksResponse.Builder> export(ExportBooksRequest request) {
+    private CompletionStage<ExportBooksResponse> exportBooks(ExportBooksRequest request) {
         long beginMs = midnightMs(date("from", request.getFrom()).orElse(LocalDate.EPOCH));
         long toMs = midnightMs(date("to", request.getTo()).orElse(LAST_DAY).plusDays(1));
         Refusals.check(beginMs < toMs, "the period ends before it begins");
@@ -62,18 +56,19 @@ public final class BooksService implements RpcService {
         long fromMs = Math.max(beginMs, request.getPage() & ~SUMMED);
         return request.getDaily()
                 ? books.dailySums(fromMs, toMs).thenApply(page -> next(page)
-                        .addAllDays(page.lines().stream().map(new BookMessages(page.names())::day).toList()))
+                        .addAllDays(page.lines().stream().map(new BookMessages(page.names())::day).toList()).build())
                 : books.entries(fromMs, toMs, (request.getPage() & SUMMED) != 0).thenApply(page -> next(page)
-                        .addAllEntries(page.lines().stream().map(new BookMessages(page.names())::entry).toList()));
+                        .addAllEntries(page.lines().stream().map(new BookMessages(page.names())::entry).toList())
+                        .build());
     }
 
-    private static ExportBooksResponse.Builder next(BooksApi.Page<?> page) {
+    private static ExportBooksResponse.Builder next(BookCalls.Page<?> page) {
         return ExportBooksResponse.newBuilder()
                 .setNextPage(page.nextMs().stream().map(ms -> page.summed() ? ms | SUMMED : ms).findAny().orElse(0));
     }
 
-    private void checkBooks(CheckBooksRequest request, StreamObserver<CheckBooksResponse> caller) {
-        Answers.one(caller, () -> books.check(), check -> new BookMessages(check.names()).check(check));
+    private CompletionStage<CheckBooksResponse> checkBooks(CheckBooksRequest request) {
+        return books.check().thenApply(check -> new BookMessages(check.names()).check(check));
     }
 
     private static long midnightMs(LocalDate date) {
@@ -91,7 +86,8 @@ public final class BooksService implements RpcService {
         }
     }
 
-    private CompletionStage<DeleteForwardingHistoryResponse> deleteForwards(DeleteForwardingHistoryRequest request) {
+    private CompletionStage<DeleteForwardingHistoryResponse> deleteForwardingHistory(
+            DeleteForwardingHistoryRequest request) {
         Instant before = switch (request.getTimeSpecCase()) {
             case DELETE_BEFORE_TIME -> {
                 Refusals.within("delete_before_time", request.getDeleteBeforeTime(), 0, midnightMs(LAST_DAY) / 1000);
@@ -107,10 +103,5 @@ public final class BooksService implements RpcService {
         return books.deleteForwards(before).thenApply(deleted -> DeleteForwardingHistoryResponse.newBuilder()
                 .setEventsDeleted(deleted.forwards()).setTotalFeeMsat(deleted.feeMsat())
                 .setStatus("Successfully deleted " + deleted.forwards() + " forwarding events").build());
-    }
-
-    private void deleteForwardingHistory(DeleteForwardingHistoryRequest request,
-            StreamObserver<DeleteForwardingHistoryResponse> caller) {
-        Answers.one(caller, () -> deleteForwards(request), deleted -> deleted);
     }
 }

@@ -1,13 +1,12 @@
 package lnhub.ops.service.fees;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import lnhub.actors.api.FeeApi;
+import lnhub.actors.fees.FeeCalls;
 import lnhub.actors.rpc.AliasQueries;
 import lnhub.ops.hubrpc.ChannelFees;
 import lnhub.ops.hubrpc.ExplainFeesResponse;
@@ -20,6 +19,7 @@ import lnhub.ops.hubrpc.FeeResult;
 import lnhub.ops.hubrpc.FeeRule;
 import lnhub.ops.hubrpc.FeeSample;
 import lnhub.ops.hubrpc.ListFeesResponse;
+import lnhub.persistence.tables.FeeHistory;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.fees.FeeSettings;
@@ -29,33 +29,33 @@ import lnhub.routing.fees.PeerSignals;
 import lnhub.routing.fees.Rebalance;
 import lnhub.routing.forward.RelayPolicy;
 
-/** The answers of {@link FeeApi} as the messages of fees.proto. */
+/** The fee engine's state in the messages of fees.proto. */
 public final class FeeMessages {
     private FeeMessages() {
     }
 
-    static ListFeesResponse overview(FeeApi.Overview overview, AliasQueries network) {
+    static ListFeesResponse overview(FeeCalls.Overview overview, AliasQueries network) {
         FeeSettings settings = overview.settings();
         return ListFeesResponse.newBuilder().setMode(settings.mode().name().toLowerCase(Locale.ROOT))
                 .setFloorPpm(settings.floorPpm()).setCeilingPpm(settings.ceilingPpm())
-                .setLastRoundMs(overview.lastRound().map(Instant::toEpochMilli).orElse(0L))
+                .setLastRoundMs(overview.lastRoundMs())
                 .addAllChannels(channels(overview.channels(), network::peerAliases))
                 .setRebalance(settings.rebalance())
                 .setRebalanceBudgetMsat(settings.dailyBudgetMsat()).setRebalanceSpentMsat(overview.spentMsat())
                 .addAllRebalances(overview.rebalances().stream().map(FeeMessages::rebalance).toList()).build();
     }
 
-    static ExplainFeesResponse explanation(FeeApi.Explanation explanation, AliasQueries network) {
+    static ExplainFeesResponse explanation(FeeCalls.Explanation explanation, AliasQueries network) {
         return ExplainFeesResponse.newBuilder()
                 .setChannel(channels(List.of(explanation.channel()), network::peerAliases).getFirst())
                 .addAllDecisions(explanation.decisions().stream().map(FeeMessages::decision).toList())
                 .addAllSamples(samples(explanation.samples())).build();
     }
 
-    public static List<ChannelFees> channels(List<FeeApi.ChannelFees> channels,
+    public static List<ChannelFees> channels(List<FeeCalls.ChannelFees> channels,
             Function<Set<ShortChannelId>, Map<ShortChannelId, String>> peerAliases) {
         Map<ShortChannelId, String> aliases =
-                peerAliases.apply(channels.stream().map(FeeApi.ChannelFees::id).collect(Collectors.toSet()));
+                peerAliases.apply(channels.stream().map(FeeCalls.ChannelFees::id).collect(Collectors.toSet()));
         return channels.stream().map(channel -> {
             ChannelFees.Builder message = ChannelFees.newBuilder().setChanId(channel.id().value())
                     .setPubKey(channel.peer().toHex()).setPeerAlias(aliases.getOrDefault(channel.id(), ""))
@@ -75,8 +75,8 @@ public final class FeeMessages {
         };
     }
 
-    public static List<FeeSample> samples(List<FeeApi.Sample> samples) {
-        return samples.stream().map(sample -> FeeSample.newBuilder().setAtMs(sample.at().toEpochMilli())
+    public static List<FeeSample> samples(List<FeeHistory.Sample> samples) {
+        return samples.stream().map(sample -> FeeSample.newBuilder().setAtMs(sample.atMs())
                 .setFeeRatePpm(sample.ppm()).setBalanceMsat(sample.balanceMsat()).setForwards(sample.forwards())
                 .setOutMsat(sample.outMsat()).setFeeMsat(sample.feeMsat()).build()).toList();
     }
@@ -88,16 +88,16 @@ public final class FeeMessages {
                 .setMaxHtlcMsat(policy.htlcMaximumMsat()).build();
     }
 
-    private static FeeDecision decision(FeeApi.Decided decided) {
+    private static FeeDecision decision(FeeCalls.Decided decided) {
         var decision = decided.decision();
-        FeeDecision.Builder message = FeeDecision.newBuilder().setAtMs(decided.at().toEpochMilli())
+        FeeDecision.Builder message = FeeDecision.newBuilder().setAtMs(decided.atMs())
                 .setApplied(decided.applied()).addAllRules(decision.rules().stream().map(rule ->
                         FeeRule.newBuilder().setName(rule.name()).setExplanation(rule.explanation()).build()).toList())
                 .setInputs(inputs(decision.inputs())).setMarginPpm(decision.marginPpm())
                 .setPremiumPpm(decision.premiumPpm()).setBefore(policy(decision.before()))
                 .setAfter(policy(decision.after()));
         decided.result().ifPresent(result -> message.setResult(FeeResult.newBuilder()
-                .setUntilMs(result.until().toEpochMilli()).setForwards(result.forwards()).setOutMsat(result.outMsat())
+                .setUntilMs(result.untilMs()).setForwards(result.forwards()).setOutMsat(result.outMsat())
                 .setFeeMsat(result.feeMsat())));
         return message.build();
     }
@@ -114,15 +114,15 @@ public final class FeeMessages {
                 .setFeeMsat(flow.feesMsat()).build();
     }
 
-    private static FeeRebalance rebalance(FeeApi.Rebalanced done) {
+    private static FeeRebalance rebalance(FeeCalls.Rebalanced done) {
         Rebalance wanted = done.rebalance();
-        return FeeRebalance.newBuilder().setAtMs(done.at().toEpochMilli()).setPaymentHash(done.paymentHash().toHex())
+        FeeHistory.Rebalance row = done.row();
+        return FeeRebalance.newBuilder().setAtMs(row.atMs()).setPaymentHash(row.paymentHash().toHex())
                 .setPubKey(wanted.target().toHex())
                 .addAllSourcePubKeys(wanted.sources().stream().map(PublicKey::toHex).toList())
                 .setAmountMsat(wanted.amountMsat()).setResalePpm(wanted.resalePpm()).setForgonePpm(wanted.forgonePpm())
-                .setFeeLimitMsat(wanted.maxFeeMsat()).setFeeMsat(done.feeMsat().orElse(0))
-                .setStatus(done.failed() ? FeeRebalance.Status.FAILED
-                        : done.feeMsat().isPresent() ? FeeRebalance.Status.SUCCEEDED : FeeRebalance.Status.OPEN)
-                .build();
+                .setFeeLimitMsat(wanted.maxFeeMsat())
+                .setFeeMsat(row.status() == FeeHistory.Status.SUCCEEDED ? row.feeMsat() : 0)
+                .setStatus(FeeRebalance.Status.valueOf(row.status().name())).build();
     }
 }

@@ -1,11 +1,10 @@
 package lnhub.ops.service.fees;
 
-import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.api.FeeApi;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.fees.FeeCalls;
 import lnhub.actors.rpc.AliasQueries;
-import lnhub.ops.api.Answers;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
@@ -22,42 +21,41 @@ import lnhub.protocol.units.ShortChannelId;
 /** The fee engine. */
 public final class FeeService implements RpcService {
     private final AliasQueries aliases;
-    private final FeeApi fees;
+    private final FeeCalls fees;
 
-    public FeeService(AliasQueries aliases, FeeApi fees) {
+    public FeeService(AliasQueries aliases, FeeCalls fees) {
         this.aliases = aliases;
         this.fees = fees;
     }
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(FeesGrpc.getListFeesMethod(), this::listFees);
-        rpcs.streaming(FeesGrpc.getExplainFeesMethod(), this::explainFees);
-        rpcs.streaming(FeesGrpc.getPinFeesMethod(), this::pinFees);
-        rpcs.streaming(FeesGrpc.getUnpinFeesMethod(), this::unpinFees);
-        rpcs.streaming(FeesGrpc.getUndoFeeDecisionMethod(), this::undoFeeDecision);
+        rpcs.unary(FeesGrpc.getListFeesMethod(), this::listFees);
+        rpcs.unary(FeesGrpc.getExplainFeesMethod(), this::explainFees);
+        rpcs.unary(FeesGrpc.getPinFeesMethod(), this::pinFees);
+        rpcs.unary(FeesGrpc.getUnpinFeesMethod(), this::unpinFees);
+        rpcs.unary(FeesGrpc.getUndoFeeDecisionMethod(), this::undoFeeDecision);
     }
 
-    private void listFees(ListFeesRequest request, StreamObserver<ListFeesResponse> caller) {
-        Answers.one(caller, () -> fees.overview(), overview -> FeeMessages.overview(overview, aliases));
+    private CompletionStage<ListFeesResponse> listFees(ListFeesRequest request) {
+        return fees.overview().thenApply(overview -> FeeMessages.overview(overview, aliases));
     }
 
-    private void explainFees(ExplainFeesRequest request, StreamObserver<ExplainFeesResponse> caller) {
-        Answers.one(caller, () -> fees.explain(new ShortChannelId(request.getChanId())),
-                explanation -> FeeMessages.explanation(explanation, aliases));
+    private CompletionStage<ExplainFeesResponse> explainFees(ExplainFeesRequest request) {
+        return fees.explain(new ShortChannelId(request.getChanId()))
+                .thenApply(explanation -> FeeMessages.explanation(explanation, aliases));
     }
 
-    private void pinFees(PinFeesRequest request, StreamObserver<PinFeesResponse> caller) {
-        Answers.one(caller, () -> fees.pin(wanted(request), true), this::changed);
+    private CompletionStage<PinFeesResponse> pinFees(PinFeesRequest request) {
+        return fees.pin(wanted(request), true).thenApply(this::changed);
     }
 
-    private void unpinFees(PinFeesRequest request, StreamObserver<PinFeesResponse> caller) {
-        Answers.one(caller, () -> fees.pin(wanted(request), false), this::changed);
+    private CompletionStage<PinFeesResponse> unpinFees(PinFeesRequest request) {
+        return fees.pin(wanted(request), false).thenApply(this::changed);
     }
 
-    private void undoFeeDecision(UndoFeeDecisionRequest request, StreamObserver<PinFeesResponse> caller) {
-        Answers.one(caller, () -> fees.undo(new ShortChannelId(request.getChanId())),
-                channel -> changed(List.of(channel)));
+    private CompletionStage<PinFeesResponse> undoFeeDecision(UndoFeeDecisionRequest request) {
+        return fees.undo(new ShortChannelId(request.getChanId())).thenApply(channel -> changed(List.of(channel)));
     }
 
     private static Optional<ShortChannelId> wanted(PinFeesRequest request) {
@@ -67,7 +65,7 @@ public final class FeeService implements RpcService {
         return request.getAll() ? Optional.empty() : Optional.of(new ShortChannelId(request.getChanId()));
     }
 
-    private PinFeesResponse changed(List<FeeApi.ChannelFees> channels) {
+    private PinFeesResponse changed(List<FeeCalls.ChannelFees> channels) {
         return PinFeesResponse.newBuilder()
                 .addAllChannels(FeeMessages.channels(channels, aliases::peerAliases)).build();
     }

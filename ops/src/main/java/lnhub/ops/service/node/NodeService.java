@@ -61,68 +61,61 @@ public final class NodeService implements RpcService {
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(LightningGrpc.getGetInfoMethod(), this::getInfo);
-        rpcs.streaming(LightningGrpc.getDebugLevelMethod(), this::debugLevel);
+        rpcs.unary(LightningGrpc.getGetInfoMethod(), this::getInfo);
+        rpcs.immediate(LightningGrpc.getDebugLevelMethod(), this::debugLevel);
         rpcs.streaming(LightningGrpc.getStopDaemonMethod(), this::stopDaemon);
-        rpcs.streaming(VersionerGrpc.getGetVersionMethod(), this::getVersion);
-        rpcs.streaming(HubGrpc.getStatsMethod(), this::stats);
-        rpcs.streaming(HubGrpc.getMembersMethod(), this::members);
-        rpcs.streaming(HubGrpc.getCommitVersionMethod(), this::commitVersion);
-        rpcs.streaming(HubGrpc.getMetricsMethod(), this::metrics);
+        rpcs.immediate(VersionerGrpc.getGetVersionMethod(), this::getVersion);
+        rpcs.immediate(HubGrpc.getStatsMethod(), this::stats);
+        rpcs.unary(HubGrpc.getMembersMethod(), this::members);
+        rpcs.unary(HubGrpc.getCommitVersionMethod(), this::commitVersion);
+        rpcs.immediate(HubGrpc.getMetricsMethod(), this::metrics);
     }
 
-    private void getInfo(GetInfoRequest request, StreamObserver<GetInfoResponse> caller) {
-        Answers.one(caller, node::info, NodeMessages::info);
+    private CompletionStage<GetInfoResponse> getInfo(GetInfoRequest request) {
+        return node.info().thenApply(NodeMessages::info);
     }
 
     /** Of the process that is asked, until it ends. */
-    private void debugLevel(DebugLevelRequest request, StreamObserver<DebugLevelResponse> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request);
-            try {
-                return CompletableFuture.completedStage(
-                        request.getShow() ? String.join(" ", process.log().subsystems()) : process.log().set(
-                                request.getLevelSpec()));
-            } catch (IllegalArgumentException unknown) {
-                throw Requests.invalid(unknown.getMessage());
-            }
-        }, levels -> DebugLevelResponse.newBuilder().setSubSystems(levels).build());
+    private DebugLevelResponse debugLevel(DebugLevelRequest request) {
+        Requests.refuse(request);
+        try {
+            return DebugLevelResponse.newBuilder().setSubSystems(request.getShow()
+                    ? String.join(" ", process.log().subsystems()) : process.log().set(request.getLevelSpec())).build();
+        } catch (IllegalArgumentException unknown) {
+            throw Requests.invalid(unknown.getMessage());
+        }
     }
 
-    /** Answers first: once the node stops there is nobody left to. */
+    /** Answers first, since the server stops with the node. */
     private void stopDaemon(StopRequest request, StreamObserver<StopResponse> caller) {
-        CompletionStage<Void> answered = CompletableFuture.completedStage(null);
-        Answers.one(caller, () -> answered,
-                done -> StopResponse.newBuilder().setStatus("shutdown initiated, check logs for progress").build());
+        Answers.one(caller, () -> CompletableFuture.completedStage("shutdown initiated, check logs for progress"),
+                status -> StopResponse.newBuilder().setStatus(status).build());
         stop.run();
     }
 
-    private void getVersion(VersionRequest request, StreamObserver<Version> caller) {
-        Answers.one(caller, node::info, info -> Version.newBuilder().setVersion(info.version()).setAppMinor(LND_MINOR)
-                .addAllBuildTags(buildTags()).build());
+    /** The numbers are those of the lnd whose API this is. No commit is given: clients look that up among lnd's. */
+    private Version getVersion(VersionRequest request) {
+        List<String> buildTags = UnknownMethods.SERVICES.stream()
+                .map(service -> service.getName().replaceAll("\\..*", "")).filter(OPTIONAL::contains).distinct()
+                .sorted().toList();
+        return Version.newBuilder().setVersion(node.facts().version()).setAppMinor(LND_MINOR)
+                .addAllBuildTags(buildTags).build();
     }
 
-    private static List<String> buildTags() {
-        return UnknownMethods.SERVICES.stream().map(service -> service.getName().replaceAll("\\..*", ""))
-                .filter(OPTIONAL::contains).distinct().sorted().toList();
+    private StatsResponse stats(StatsRequest request) {
+        return ProcessStats.now(request.getCollectGarbage(), node.journalWrites());
     }
 
-    private void stats(StatsRequest request, StreamObserver<StatsResponse> caller) {
-        Answers.one(caller, () -> CompletableFuture.completedStage(node.counters()),
-                counters -> ProcessStats.now(request.getCollectGarbage(), counters));
+    private CompletionStage<MembersResponse> members(MembersRequest request) {
+        return members.list().thenApply(all -> NodeMessages.members(all, process.upgrades()));
     }
 
-    private void members(MembersRequest request, StreamObserver<MembersResponse> caller) {
-        Answers.one(caller, members::list, members -> MemberMessages.all(members, process.upgrades()));
-    }
-
-    private void commitVersion(CommitVersionRequest request, StreamObserver<CommitVersionResponse> caller) {
-        Answers.one(caller, process.upgrades()::commit, commit -> CommitVersionResponse.newBuilder()
+    private CompletionStage<CommitVersionResponse> commitVersion(CommitVersionRequest request) {
+        return process.upgrades().commit().thenApply(commit -> CommitVersionResponse.newBuilder()
                 .setClusterVersion(commit.clusterVersion()).setPreviousVersion(commit.previousVersion()).build());
     }
 
-    private void metrics(MetricsRequest request, StreamObserver<MetricsResponse> caller) {
-        Answers.one(caller, () -> CompletableFuture.completedFuture(metrics.scrape()),
-                text -> MetricsResponse.newBuilder().setText(text).build());
+    private MetricsResponse metrics(MetricsRequest request) {
+        return MetricsResponse.newBuilder().setText(metrics.scrape()).build();
     }
 }

@@ -8,8 +8,9 @@ import java.lang.management.MemoryUsage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import lnhub.actors.api.Counters;
+import lnhub.actors.cluster.SentMessages;
 import lnhub.ops.hubrpc.StatsResponse;
+import lnhub.persistence.journal.CountedJournal.Written;
 
 /** What this process has used so far, as the JVM and the system tell. */
 final class ProcessStats {
@@ -19,7 +20,7 @@ final class ProcessStats {
     }
 
     /** @param collectGarbage first, so that the heap used is what is alive */
-    static StatsResponse now(boolean collectGarbage, Counters counters) {
+    static StatsResponse now(boolean collectGarbage, Written journal) {
         if (collectGarbage) {
             ManagementFactory.getMemoryMXBean().gc();
         }
@@ -33,10 +34,10 @@ final class ProcessStats {
                 .setGcMs(ManagementFactory.getGarbageCollectorMXBeans().stream()
                         .mapToLong(GarbageCollectorMXBean::getCollectionTime).filter(ms -> ms > 0).sum())
                 .setThreads(ManagementFactory.getThreadMXBean().getThreadCount())
-                .setJournalTransactions(counters.journalTransactions())
-                .setJournalEvents(counters.journalEvents())
-                .setJournalBytes(counters.journalBytes())
-                .setClusterMessagesSent(counters.clusterMessages())
+                .setJournalTransactions(journal.transactions())
+                .setJournalEvents(journal.events())
+                .setJournalBytes(journal.bytes())
+                .setClusterMessagesSent(SentMessages.count())
                 .build();
     }
 

@@ -7,14 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.Channel;
 import lnhub.actors.api.FeeRates;
 import lnhub.actors.api.SpliceApi;
+import lnhub.actors.books.BookCalls;
 import lnhub.ops.api.Messages;
 import lnhub.ops.hubrpc.PageChannel;
 import lnhub.ops.page.Earned;
 import lnhub.ops.service.channels.ChannelMessages;
+import lnhub.persistence.tables.BookSums;
 import lnhub.protocol.books.Account;
 import lnhub.protocol.books.ChannelLabel;
 import lnhub.protocol.books.Totals;
@@ -70,7 +71,7 @@ record PageChannels(Earned earned, Map<ShortChannelId, String> aliases,
                 .toList();
     }
 
-    private PageChannel other(Account account, BooksApi.Name name) {
+    private PageChannel other(Account account, BookCalls.Name name) {
         ChannelLabel label = name.label();
         return figures(earned.report().of(account)).setChanId(label.id().orElse(UNKNOWN).value())
                 .setChannelPoint(Messages.outPoint(label.funding())).setPubKey(label.peer().toHex())
@@ -78,7 +79,7 @@ record PageChannels(Earned earned, Map<ShortChannelId, String> aliases,
                 .setState(name.closed() ? PageChannel.State.CLOSED : PageChannel.State.PENDING).build();
     }
 
-    private static PageChannel.Builder figures(BooksApi.Figures figures) {
+    private static PageChannel.Builder figures(BookSums.Figures figures) {
         Totals totals = figures.totals();
         PageChannel.Builder row = PageChannel.newBuilder().setForwards(totals.out().forwards())
                 .setFeeMsat(totals.out().feeMsat()).setOut(totals.out().amountMsat() / 1000)

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.Channel;
 import lnhub.actors.api.PendingChannel;
 import lnhub.actors.api.PendingState;
@@ -23,7 +22,8 @@ import lnhub.ops.page.Earned;
 import lnhub.ops.page.Finding;
 import lnhub.ops.page.LiveForwards;
 import lnhub.ops.service.channels.ChannelMessages;
-import lnhub.ops.service.node.MemberMessages;
+import lnhub.ops.service.node.NodeMessages;
+import lnhub.persistence.tables.BookSums;
 import lnhub.protocol.books.Totals;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 
@@ -43,9 +43,10 @@ final class PageMessages {
                 .addAllFindings(findings.stream().map(PageMessages::finding).toList()).setLive(live(seen))
                 .setAll(sums(all))
                 .addAllChannels(shown.stream().map(PageChannels.of(shown, earned, graph)::open).toList())
-                .addAllMembers(facts.members().stream().map(MemberMessages::one).toList());
+                .addAllMembers(facts.members().stream().map(NodeMessages::member).toList());
         int height = facts.info().map(info -> {
-            message.setAlias(info.alias()).setNetwork(info.network()).setBlockHeight(info.blockHeight());
+            message.setAlias(info.announced().alias()).setNetwork(info.facts().networkName())
+                    .setBlockHeight(info.blockHeight());
             return info.blockHeight();
         }).orElse(0);
         facts.pending().stream().sorted(Comparator.comparing(PendingChannel::state).reversed()).limit(MOST_ON_CHAIN)
@@ -67,9 +68,9 @@ final class PageMessages {
     }
 
     /** What forwards have earned that left by some accounts, on each of the last days. */
-    static List<PageDay> days(List<BooksApi.Day> sums, LocalDate today) {
+    static List<PageDay> days(List<BookSums.Day> sums, LocalDate today) {
         return today.minusDays(Earned.DAYS - 1).datesUntil(today.plusDays(1)).map(date -> {
-            Totals.Flow out = sums.stream().filter(day -> day.date().equals(date)).map(BooksApi.Day::totals)
+            Totals.Flow out = sums.stream().filter(day -> day.date().equals(date)).map(BookSums.Day::totals)
                     .reduce(Totals.ZERO, Totals::plus).out();
             return PageDay.newBuilder().setDate(date.toString()).setForwards(out.forwards())
                     .setFeeMsat(out.feeMsat()).build();

@@ -1,6 +1,5 @@
 package lnhub.ops.service.page;
 
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -8,9 +7,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.Forward;
 import lnhub.actors.api.RecentForwardsApi;
+import lnhub.actors.fees.FeeCalls;
 import lnhub.ops.hubrpc.PageFeeEngine;
 import lnhub.ops.hubrpc.PageForward;
 import lnhub.ops.hubrpc.PageRefusals;
@@ -57,12 +56,12 @@ record PageRouting(PageSources.Graph graph) {
                 .setPeerAlias(names.getOrDefault(count.channel(), "")).build()).toList();
     }
 
-    PageFeeEngine feeEngine(FeeApi.Overview fees) {
-        List<FeeApi.ChannelFees> decided = fees.channels().stream().filter(channel -> channel.last().isPresent())
-                .sorted(Comparator.comparing((FeeApi.ChannelFees channel) -> channel.last().orElseThrow().at())
+    PageFeeEngine feeEngine(FeeCalls.Overview fees) {
+        List<FeeCalls.ChannelFees> decided = fees.channels().stream().filter(channel -> channel.last().isPresent())
+                .sorted(Comparator.comparing((FeeCalls.ChannelFees channel) -> channel.last().orElseThrow().atMs())
                         .reversed()).limit(DECISIONS).toList();
         return PageFeeEngine.newBuilder().setMode(fees.settings().mode().name().toLowerCase(Locale.ROOT))
-                .setLastRoundMs(fees.lastRound().map(Instant::toEpochMilli).orElse(0L))
+                .setLastRoundMs(fees.lastRoundMs())
                 .setPinned((int) fees.channels().stream()
                         .filter(channel -> channel.now().control() == PeerSignals.Control.PINNED).count())
                 .setRebalance(fees.settings().rebalance()).setRebalanceSpentMsat(fees.spentMsat())

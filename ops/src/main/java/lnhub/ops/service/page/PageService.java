@@ -1,6 +1,5 @@
 package lnhub.ops.service.page;
 
-import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -10,20 +9,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.actors.api.Channel;
 import lnhub.actors.api.Forward;
-import lnhub.actors.api.NodeInfo;
-import lnhub.actors.api.NodeMember;
 import lnhub.actors.api.PendingChannel;
 import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.TowerApi;
 import lnhub.actors.api.WalletBalance;
+import lnhub.actors.directory.NodeMember;
+import lnhub.actors.rpc.NodeInfo;
 import lnhub.actors.services.Refusals;
-import lnhub.ops.api.Answers;
+import lnhub.actors.tower.TowerCalls;
 import lnhub.ops.api.ProcessControl;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
@@ -70,7 +67,7 @@ public final class PageService implements RpcService {
     private final Kept<List<Forward>> forwards;
     private final Kept<List<RecentForwardsApi.Failures>> failed;
     private final Kept<PageFeeEngine> feeEngine;
-    private final Kept<TowerApi.Stats> towers;
+    private final Kept<TowerCalls.Stats> towers;
     private final Kept<OverviewResponse> overview;
 
     /** The node's totals of {@link #PROFIT_DAYS} and of all time, and its last days. */
@@ -100,13 +97,13 @@ public final class PageService implements RpcService {
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(PageGrpc.getOverviewMethod(), this::overview);
-        rpcs.streaming(PageGrpc.getChannelTableMethod(), this::channelTable);
-        rpcs.streaming(PageGrpc.getStoryMethod(), this::story);
+        rpcs.unary(PageGrpc.getOverviewMethod(), this::overview);
+        rpcs.unary(PageGrpc.getChannelTableMethod(), this::channelTable);
+        rpcs.unary(PageGrpc.getStoryMethod(), this::story);
     }
 
-    private void overview(OverviewRequest request, StreamObserver<OverviewResponse> caller) {
-        Answers.one(caller, () -> overview.get(ALL_MS), made -> made.orElseThrow(this::notYet));
+    private CompletionStage<OverviewResponse> overview(OverviewRequest request) {
+        return overview.get(ALL_MS).thenApply(made -> made.orElseThrow(this::notYet));
     }
 
     private Refused notYet() {
@@ -126,7 +123,7 @@ public final class PageService implements RpcService {
         CompletableFuture<Optional<List<Forward>>> latest = forwards.get(PATIENCE_MS);
         CompletableFuture<Optional<List<RecentForwardsApi.Failures>>> lost = failed.get(PATIENCE_MS);
         CompletableFuture<Optional<PageFeeEngine>> engine = feeEngine.get(PATIENCE_MS);
-        CompletableFuture<Optional<TowerApi.Stats>> backlog = towers.get(PATIENCE_MS);
+        CompletableFuture<Optional<TowerCalls.Stats>> backlog = towers.get(PATIENCE_MS);
         return CompletableFuture.allOf(self, processes, balance, open, others, profit, fees, latest, lost, engine,
                         backlog)
                 .thenApply(done -> {
@@ -164,20 +161,15 @@ public final class PageService implements RpcService {
     }
 
     /** Without the books, as during an upgrade, it has the open channels. */
-    private void channelTable(ChannelTableRequest request, StreamObserver<ChannelTableResponse> caller) {
-        Answers.one(caller, () -> {
-            Refusals.check(earned.containsKey(request.getDays()), "days must be one of " + TABLE_DAYS);
-            return earned.get(request.getDays()).get(ALL_MS).thenCombine(channels.get(ALL_MS), (figures, open) ->
-                    PageChannels.of(open.orElseThrow(this::notYet), figures.orElse(Earned.NOTHING), sources.graph())
-                            .all(open.get()));
-        }, rows -> PageTable.page(rows, request));
+    private CompletionStage<ChannelTableResponse> channelTable(ChannelTableRequest request) {
+        Refusals.check(earned.containsKey(request.getDays()), "days must be one of " + TABLE_DAYS);
+        return earned.get(request.getDays()).get(ALL_MS).thenCombine(channels.get(ALL_MS), (figures, open) ->
+                PageChannels.of(open.orElseThrow(this::notYet), figures.orElse(Earned.NOTHING), sources.graph())
+                        .all(open.get())).thenApply(rows -> PageTable.page(rows, request));
     }
 
-    private void story(StoryRequest request, StreamObserver<StoryResponse> caller) {
-        Answers.one(caller, () -> tell(PageStories.wanted(request)), told -> told);
-    }
-
-    private CompletionStage<StoryResponse> tell(Predicate<Channel> wanted) {
+    private CompletionStage<StoryResponse> story(StoryRequest request) {
+        var wanted = PageStories.wanted(request);
         CompletableFuture<Optional<NodeInfo>> self = info.get(PATIENCE_MS);
         CompletableFuture<Optional<Earned>> fees = earned.get(Earned.DAYS).get(PATIENCE_MS);
         return CompletableFuture.allOf(self, fees).thenCombine(channels.get(ALL_MS), (done, open) -> new PageStories(

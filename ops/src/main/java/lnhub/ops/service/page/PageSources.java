@@ -10,21 +10,23 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.Channel;
-import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.FeeRates;
 import lnhub.actors.api.Forward;
 import lnhub.actors.api.GraphEdge;
 import lnhub.actors.api.HtlcEvent;
-import lnhub.actors.api.NodeInfo;
-import lnhub.actors.api.NodeMember;
 import lnhub.actors.api.PendingChannel;
 import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.Subscription;
-import lnhub.actors.api.TowerApi;
 import lnhub.actors.api.Updates;
 import lnhub.actors.api.WalletBalance;
+import lnhub.actors.books.BookCalls;
+import lnhub.actors.directory.NodeMember;
+import lnhub.actors.fees.FeeCalls;
+import lnhub.actors.rpc.NodeInfo;
+import lnhub.actors.tower.TowerCalls;
+import lnhub.persistence.tables.BookSums;
+import lnhub.persistence.tables.FeeHistory;
 import lnhub.protocol.books.Account;
 import lnhub.protocol.books.Totals;
 import lnhub.protocol.transactions.OutPoint;
@@ -34,7 +36,8 @@ import lnhub.protocol.units.ShortChannelId;
 public record PageSources(Node node, Graph graph, Forwards forwards, Books books, Fees fees) {
     public record Node(Supplier<CompletionStage<NodeInfo>> info, Supplier<CompletionStage<List<NodeMember>>> members,
             Supplier<CompletionStage<WalletBalance>> wallet, Supplier<CompletionStage<List<Channel>>> channels,
-            Supplier<CompletionStage<List<PendingChannel>>> pending, Supplier<CompletionStage<TowerApi.Stats>> towers) {
+            Supplier<CompletionStage<List<PendingChannel>>> pending,
+            Supplier<CompletionStage<TowerCalls.Stats>> towers) {
     }
 
     /** @param edge by its funding output; refuses if the channel is unknown */
@@ -48,15 +51,15 @@ public record PageSources(Node node, Graph graph, Forwards forwards, Books books
             Supplier<CompletionStage<List<RecentForwardsApi.Failures>>> failures) {
     }
 
-    public record Books(BiFunction<Optional<LocalDate>, Optional<LocalDate>, CompletionStage<BooksApi.Report>> report,
+    public record Books(BiFunction<Optional<LocalDate>, Optional<LocalDate>, CompletionStage<BookCalls.Report>> report,
             Function<List<LocalDate>, CompletionStage<List<Totals>>> totalsSince, Days days) {
     }
 
     public interface Days {
-        CompletionStage<List<BooksApi.Day>> of(Set<Account> accounts, LocalDate from, LocalDate to);
+        CompletionStage<List<BookSums.Day>> of(Set<Account> accounts, LocalDate from, LocalDate to);
     }
 
-    public record Fees(Supplier<CompletionStage<FeeApi.Overview>> overview,
-            Function<ShortChannelId, CompletionStage<List<FeeApi.Sample>>> samples) {
+    public record Fees(Supplier<CompletionStage<FeeCalls.Overview>> overview,
+            Function<ShortChannelId, CompletionStage<List<FeeHistory.Sample>>> samples) {
     }
 }

@@ -11,9 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.BooksApi;
 import lnhub.actors.api.Channel;
-import lnhub.actors.api.FeeApi;
 import lnhub.actors.api.GraphEdge;
 import lnhub.actors.api.Htlc;
 import lnhub.actors.api.HtlcEvent;
@@ -32,6 +30,8 @@ import lnhub.ops.page.LiveForwards.Refusal;
 import lnhub.ops.page.RefusalWords;
 import lnhub.ops.service.channels.ChannelMessages;
 import lnhub.ops.service.fees.FeeMessages;
+import lnhub.persistence.tables.BookSums;
+import lnhub.persistence.tables.FeeHistory;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
 
@@ -65,7 +65,7 @@ record PageStories(PageSources sources, List<Channel> channels, int height) {
         List<Channel> shown = PageChannels.mostEarned(channels, earned, MOST_CHANNELS);
         List<CompletableFuture<PageChannelStory>> told = shown.stream().map(channel -> edge(channel)
                 .thenApply(edge -> channel(channel, edge, rows)).toCompletableFuture()).toList();
-        CompletableFuture<List<BooksApi.Day>> days = orNone(sources.books().days().of(shown.stream()
+        CompletableFuture<List<BookSums.Day>> days = orNone(sources.books().days().of(shown.stream()
                 .flatMap(channel -> earned.account(channel).stream()).collect(Collectors.toSet()),
                 today.minusDays(Earned.DAYS - 1), today));
         return CompletableFuture.allOf(Stream.concat(told.stream(), Stream.of(days)).toArray(CompletableFuture[]::new))
@@ -79,7 +79,7 @@ record PageStories(PageSources sources, List<Channel> channels, int height) {
                                 .limit(MOST_REFUSALS).map(PageStories::refusal).toList()).build());
     }
 
-    private CompletionStage<List<FeeApi.Sample>> samples() {
+    private CompletionStage<List<FeeHistory.Sample>> samples() {
         return orNone(channels.getFirst().shortChannelId().filter(_ -> channels.size() == 1)
                 .map(sources.fees().samples()).orElse(CompletableFuture.completedFuture(List.of())));
     }

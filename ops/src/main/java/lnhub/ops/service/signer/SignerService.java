@@ -115,7 +115,8 @@ public final class SignerService implements RpcService {
         Answers.one(caller, () -> {
             requireIdentity(request);
             return node.info();
-        }, info -> KeyDescriptor.newBuilder().setRawKeyBytes(Messages.bytes(info.nodeId())).setKeyLoc(request).build());
+        }, info -> KeyDescriptor.newBuilder().setRawKeyBytes(Messages.bytes(info.facts().nodeId()))
+                .setKeyLoc(request).build());
     }
 
     private void signMessage(SignMessageRequest request, StreamObserver<SignMessageResponse> caller) {

@@ -1,14 +1,12 @@
 package lnhub.ops.service.watchtowers;
 
 import com.google.protobuf.ByteString;
-import io.grpc.stub.StreamObserver;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import lnhub.actors.api.PeerAddress;
-import lnhub.actors.api.TowerApi;
 import lnhub.actors.services.Refusals;
+import lnhub.actors.tower.TowerCalls;
 import lnhub.actors.tower.TowerSettings;
-import lnhub.ops.api.Answers;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
@@ -32,6 +30,7 @@ import lnhub.ops.wtclientrpc.Tower;
 import lnhub.ops.wtclientrpc.TowerSession;
 import lnhub.ops.wtclientrpc.TowerSessionInfo;
 import lnhub.ops.wtclientrpc.WatchtowerClientGrpc;
+import lnhub.persistence.tables.TowerSessions;
 import lnhub.protocol.crypto.PublicKey;
 
 /** lnd's watchtower client. */
@@ -39,71 +38,70 @@ public final class WatchtowerService implements RpcService {
     private static final int KW_PER_VBYTE = 250;
     private static final long MAX_UINT32 = 0xFFFF_FFFFL;
 
-    private final TowerApi towers;
+    private final TowerCalls towers;
 
-    public WatchtowerService(TowerApi towers) {
+    public WatchtowerService(TowerCalls towers) {
         this.towers = towers;
     }
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(WatchtowerClientGrpc.getAddTowerMethod(), this::addTower);
-        rpcs.streaming(WatchtowerClientGrpc.getRemoveTowerMethod(), this::removeTower);
-        rpcs.streaming(WatchtowerClientGrpc.getDeactivateTowerMethod(), this::deactivateTower);
-        rpcs.streaming(WatchtowerClientGrpc.getTerminateSessionMethod(), this::terminateSession);
-        rpcs.streaming(WatchtowerClientGrpc.getListTowersMethod(), this::listTowers);
-        rpcs.streaming(WatchtowerClientGrpc.getGetTowerInfoMethod(), this::getTowerInfo);
-        rpcs.streaming(WatchtowerClientGrpc.getStatsMethod(), this::stats);
-        rpcs.streaming(WatchtowerClientGrpc.getPolicyMethod(), this::policy);
+        rpcs.unary(WatchtowerClientGrpc.getAddTowerMethod(), this::addTower);
+        rpcs.unary(WatchtowerClientGrpc.getRemoveTowerMethod(), this::removeTower);
+        rpcs.unary(WatchtowerClientGrpc.getDeactivateTowerMethod(), this::deactivateTower);
+        rpcs.unary(WatchtowerClientGrpc.getTerminateSessionMethod(), this::terminateSession);
+        rpcs.unary(WatchtowerClientGrpc.getListTowersMethod(), this::listTowers);
+        rpcs.unary(WatchtowerClientGrpc.getGetTowerInfoMethod(), this::getTowerInfo);
+        rpcs.unary(WatchtowerClientGrpc.getStatsMethod(), this::stats);
+        rpcs.immediate(WatchtowerClientGrpc.getPolicyMethod(), this::policy);
     }
 
-    private void addTower(AddTowerRequest request, StreamObserver<AddTowerResponse> caller) {
-        Answers.one(caller, () -> towers.add(address(request.getPubkey(), request.getAddress())),
-                _ -> AddTowerResponse.getDefaultInstance());
+    private CompletionStage<AddTowerResponse> addTower(AddTowerRequest request) {
+        return towers.add(address(request.getPubkey(), request.getAddress()))
+                .thenApply(_ -> AddTowerResponse.getDefaultInstance());
     }
 
-    private void removeTower(RemoveTowerRequest request, StreamObserver<RemoveTowerResponse> caller) {
-        Answers.one(caller, () -> request.getAddress().isEmpty() ? towers.remove(id(request.getPubkey()))
-                        : towers.removeAddress(address(request.getPubkey(), request.getAddress())),
-                _ -> RemoveTowerResponse.getDefaultInstance());
+    private CompletionStage<RemoveTowerResponse> removeTower(RemoveTowerRequest request) {
+        return (request.getAddress().isEmpty() ? towers.remove(id(request.getPubkey()))
+                : towers.removeAddress(address(request.getPubkey(), request.getAddress())))
+                .thenApply(_ -> RemoveTowerResponse.getDefaultInstance());
     }
 
-    private void deactivateTower(DeactivateTowerRequest request, StreamObserver<DeactivateTowerResponse> caller) {
-        Answers.one(caller, () -> towers.deactivate(id(request.getPubkey())), _ -> DeactivateTowerResponse
-                .newBuilder().setStatus("tower " + id(request.getPubkey()) + " is deactivated").build());
+    private CompletionStage<DeactivateTowerResponse> deactivateTower(DeactivateTowerRequest request) {
+        PublicKey id = id(request.getPubkey());
+        return towers.deactivate(id).thenApply(_ ->
+                DeactivateTowerResponse.newBuilder().setStatus("tower " + id + " is deactivated").build());
     }
 
-    private void terminateSession(TerminateSessionRequest request, StreamObserver<TerminateSessionResponse> caller) {
-        Answers.one(caller, () -> towers.terminate(Requests.publicKey("session_id", request.getSessionId())),
-                _ -> TerminateSessionResponse.newBuilder().setStatus("the session takes no more updates").build());
+    private CompletionStage<TerminateSessionResponse> terminateSession(TerminateSessionRequest request) {
+        return towers.terminate(Requests.publicKey("session_id", request.getSessionId())).thenApply(_ ->
+                TerminateSessionResponse.newBuilder().setStatus("the session takes no more updates").build());
     }
 
-    private void listTowers(ListTowersRequest request, StreamObserver<ListTowersResponse> caller) {
-        Answers.one(caller, () -> towers.towers(request.getIncludeSessions(),
-                request.getExcludeExhaustedSessions()), towers -> ListTowersResponse.newBuilder()
-                .addAllTowers(towers.stream().map(WatchtowerService::tower).toList()).build());
+    private CompletionStage<ListTowersResponse> listTowers(ListTowersRequest request) {
+        return towers.towers(request.getIncludeSessions(), request.getExcludeExhaustedSessions()).thenApply(all ->
+                ListTowersResponse.newBuilder().addAllTowers(all.stream().map(WatchtowerService::tower).toList())
+                        .build());
     }
 
-    private void getTowerInfo(GetTowerInfoRequest request, StreamObserver<Tower> caller) {
-        Answers.one(caller, () -> {
-            PublicKey id = id(request.getPubkey());
-            return towers.towers(request.getIncludeSessions(), request.getExcludeExhaustedSessions())
-                    .thenApply(towers -> towers.stream().filter(tower -> tower.id().equals(id)).findFirst()
-                            .orElseThrow(() -> Refusals.notFound("tower not found: " + id)));
-        }, WatchtowerService::tower);
+    private CompletionStage<Tower> getTowerInfo(GetTowerInfoRequest request) {
+        PublicKey id = id(request.getPubkey());
+        return towers.towers(request.getIncludeSessions(), request.getExcludeExhaustedSessions()).thenApply(all ->
+                all.stream().filter(listed -> listed.tower().id().equals(id)).findFirst().map(WatchtowerService::tower)
+                        .orElseThrow(() -> Refusals.notFound("tower not found: " + id)));
     }
 
-    private void stats(StatsRequest request, StreamObserver<StatsResponse> caller) {
-        Answers.one(caller, () -> towers.stats(), stats -> StatsResponse.newBuilder()
-                .setNumBackups(uint32(stats.sent())).setNumPendingBackups(uint32(stats.pending()))
-                .setNumFailedBackups(uint32(stats.dropped())).setNumSessionsAcquired(uint32(stats.sessionsAcquired()))
-                .setNumSessionsExhausted(uint32(stats.sessionsExhausted())).build());
+    private CompletionStage<StatsResponse> stats(StatsRequest request) {
+        return towers.stats().thenApply(TowerCalls.Stats::totals).thenApply(totals -> StatsResponse.newBuilder()
+                .setNumBackups(uint32(totals.sent())).setNumPendingBackups(uint32(totals.pending()))
+                .setNumFailedBackups(uint32(totals.dropped())).setNumSessionsAcquired(uint32(totals.sessionsAcquired()))
+                .setNumSessionsExhausted(uint32(totals.sessionsExhausted())).build());
     }
 
-    private void policy(PolicyRequest request, StreamObserver<PolicyResponse> caller) {
-        Answers.one(caller, () -> CompletableFuture.completedStage(towers.policy()), policy -> PolicyResponse
-                .newBuilder().setMaxUpdates(policy.maxUpdates()).setSweepSatPerByte(satPerVbyte(policy))
-                .setSweepSatPerVbyte(satPerVbyte(policy)).build());
+    private PolicyResponse policy(PolicyRequest request) {
+        int satPerVbyte = towers.settings().feeratePerKw() / KW_PER_VBYTE;
+        return PolicyResponse.newBuilder().setMaxUpdates(towers.settings().maxUpdates())
+                .setSweepSatPerByte(satPerVbyte).setSweepSatPerVbyte(satPerVbyte).build();
     }
 
     private static PublicKey id(ByteString pubkey) {
@@ -115,29 +113,27 @@ public final class WatchtowerService implements RpcService {
         return new PeerAddress(id(pubkey), address[0], Requests.port(address[1]));
     }
 
-    private static Tower tower(TowerApi.Tower tower) {
-        List<TowerSession> sessions = tower.sessions().stream().map(WatchtowerService::session).toList();
+    private static Tower tower(TowerCalls.Listed listed) {
+        var tower = listed.tower();
+        List<TowerSession> sessions = listed.sessions().stream().map(WatchtowerService::session).toList();
         return Tower.newBuilder().setPubkey(ByteString.copyFrom(tower.id().unsafeArray()))
                 .addAllAddresses(tower.addresses().stream().map(WatchtowerService::text).toList())
-                .setActiveSessionCandidate(tower.active()).setNumSessions(tower.sessionCount()).addAllSessions(sessions)
+                .setActiveSessionCandidate(tower.active()).setNumSessions(listed.sessionCount())
+                .addAllSessions(sessions)
                 .addSessionInfo(TowerSessionInfo.newBuilder().setActiveSessionCandidate(tower.active())
-                        .setNumSessions(tower.sessionCount()).addAllSessions(sessions).setPolicyType(PolicyType.ANCHOR))
-                .build();
+                        .setNumSessions(listed.sessionCount()).addAllSessions(sessions)
+                        .setPolicyType(PolicyType.ANCHOR)).build();
     }
 
     private static String text(PeerAddress address) {
         return (address.host().contains(":") ? "[" + address.host() + "]" : address.host()) + ":" + address.port();
     }
 
-    private static TowerSession session(TowerApi.Session session) {
+    private static TowerSession session(TowerSessions.Session session) {
+        int satPerVbyte = session.feeratePerKw() / KW_PER_VBYTE;
         return TowerSession.newBuilder().setId(ByteString.copyFrom(session.id().unsafeArray()))
-                .setNumBackups(session.applied()).setMaxBackups(session.policy().maxUpdates())
-                .setSweepSatPerByte(satPerVbyte(session.policy())).setSweepSatPerVbyte(satPerVbyte(session.policy()))
-                .build();
-    }
-
-    private static int satPerVbyte(TowerApi.Policy policy) {
-        return policy.feeratePerKw() / KW_PER_VBYTE;
+                .setNumBackups(session.applied()).setMaxBackups(session.maxUpdates())
+                .setSweepSatPerByte(satPerVbyte).setSweepSatPerVbyte(satPerVbyte).build();
     }
 
     private static int uint32(long count) {

@@ -1,4 +1,4 @@
-package lnhub.actors.api;
+package lnhub.actors.directory;
 
 import java.util.Optional;
 
@@ -10,21 +10,13 @@ import java.util.Optional;
  * @param hosted empty: not known, since a process does not answer
  * @param load empty: it does not say
  */
-public record NodeMember(String address, State state, boolean answers, Optional<Hosted> hosted, Optional<Load> load) {
+public record NodeMember(String address, State state, boolean answers, Optional<Hosted> hosted,
+        Optional<MemberLoad> load) {
 
     /** As the process sees it that answers. One that joins becomes up when it has worked for some seconds. */
     public enum State { JOINING, UP, LEAVING, UNREACHABLE }
 
     /** The node's channels are in parts, shards. @param moving those whose channels or peers are to go elsewhere */
     public record Hosted(int shards, int moving, int channels) {
-    }
-
-    /**
-     * How much a process has to do.
-     *
-     * @param processors that it keeps busy, 0.5 being half of one
-     * @param journalLagMs how long its last write to the journal took, or the database has not answered so far
-     */
-    public record Load(int connections, double processors, long heapUsedBytes, long heapMaxBytes, long journalLagMs) {
     }
 }
