@@ -7,6 +7,7 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
+import io.grpc.protobuf.ProtoFileDescriptorSupplier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,29 +17,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every name, number and type that we define is lnd's: recorded in lnd-api.txt, compared with what was generated. */
 class LndNumbersTest {
-    private static final List<FileDescriptor> OURS = List.of(
-            lnhub.ops.lnrpc.GetInfoRequest.getDescriptor().getFile(),
-            lnhub.ops.lnrpc.AliasMap.getDescriptor().getFile(),
-            lnhub.ops.lnrpc.GetStateRequest.getDescriptor().getFile(),
-            lnhub.ops.routerrpc.CircuitKey.getDescriptor().getFile(),
-            lnhub.ops.routerrpc.SendPaymentRequest.getDescriptor().getFile(),
-            lnhub.ops.routerrpc.PairHistory.getDescriptor().getFile(),
-            lnhub.ops.walletrpc.BumpFeeRequest.getDescriptor().getFile(),
-            lnhub.ops.walletrpc.FundPsbtRequest.getDescriptor().getFile(),
-            lnhub.ops.lnrpc.InvoiceHTLC.getDescriptor().getFile(),
-            lnhub.ops.lnrpc.PsbtShim.getDescriptor().getFile(),
-            lnhub.ops.invoicesrpc.LookupInvoiceMsg.getDescriptor().getFile(),
-            lnhub.ops.peersrpc.UpdateAddressAction.getDescriptor().getFile(),
-            lnhub.ops.signrpc.KeyLocator.getDescriptor().getFile(),
-            lnhub.ops.walletrpc.EstimateFeeRequest.getDescriptor().getFile(),
-            lnhub.ops.verrpc.VersionRequest.getDescriptor().getFile(),
-            lnhub.ops.wtclientrpc.Tower.getDescriptor().getFile(),
-            lnhub.ops.chainrpc.GetBlockRequest.getDescriptor().getFile(),
-            lnhub.ops.chainrpc.BlockEpoch.getDescriptor().getFile());
+    /** The files of lnd's services, and all that they import. */
+    private static final List<FileDescriptor> OURS = UnknownMethods.SERVICES.stream()
+            .filter(service -> !service.getName().startsWith("hubrpc."))
+            .map(service -> ((ProtoFileDescriptorSupplier) service.getSchemaDescriptor()).getFileDescriptor())
+            .flatMap(LndNumbersTest::withImports).distinct().toList();
+
+    private static Stream<FileDescriptor> withImports(FileDescriptor file) {
+        return Stream.concat(Stream.of(file), file.getDependencies().stream().flatMap(LndNumbersTest::withImports));
+    }
 
     @Test
     void everyFieldMethodAndConstantIsLnds() throws IOException {
