@@ -2,7 +2,6 @@ package lnhub.node;
 
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
-import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.RoutingApi;
 import lnhub.actors.api.TransactionApi;
@@ -17,6 +16,7 @@ import lnhub.actors.funding.SpliceCalls;
 import lnhub.actors.node.NodeActors;
 import lnhub.actors.node.ReserveCpfp;
 import lnhub.actors.rpc.AliasQueries;
+import lnhub.actors.rpc.BackupCalls;
 import lnhub.actors.rpc.BlockQueries;
 import lnhub.actors.rpc.ChainLookout;
 import lnhub.actors.rpc.ChannelQueries;
@@ -30,7 +30,6 @@ import lnhub.actors.rpc.MemberQueries;
 import lnhub.actors.rpc.NodeQueries;
 import lnhub.actors.rpc.PaymentCalls;
 import lnhub.actors.rpc.PeerCalls;
-import lnhub.actors.rpc.PendingChannelQueries;
 import lnhub.actors.rpc.PolicyCalls;
 import lnhub.actors.rpc.ProcessFigures;
 import lnhub.actors.rpc.RouteQueries;
@@ -81,12 +80,11 @@ final class ApiAssembly implements AutoCloseable {
     private final HubMetrics metrics;
     private final Rpcs rpcs;
 
-    ApiAssembly(NodeActors actors, ApiServices node, ChannelBackupApi backups, TowerCalls towers, ServerAccess access,
+    ApiAssembly(NodeActors actors, ApiServices node, BackupCalls backups, TowerCalls towers, ServerAccess access,
             ProcessControl process) {
         NodeQueries nodeQueries = new NodeQueries(node);
         MemberQueries members = new MemberQueries(node);
         ChannelQueries channels = new ChannelQueries(node);
-        PendingChannelQueries pendingChannels = new PendingChannelQueries(node);
         AliasQueries aliases = new AliasQueries(node);
         HistoryQueries history = new HistoryQueries(node);
         GraphQueries graph = new GraphQueries(node);
@@ -112,7 +110,7 @@ final class ApiAssembly implements AutoCloseable {
         metrics = new HubMetrics(new MetricSources(figures::now, figures::claims, feerates::minimum,
                 walletCalls::balance, members::list, towers::stats, process.databaseChecks()));
         PageSources page = new PageSources(new PageSources.Node(nodeQueries::info, members::list, walletCalls::balance,
-                channels::open, pendingChannels::pending, towers::stats),
+                channels::open, channels::pending, towers::stats),
                 new PageSources.Graph(aliases::peerAliases, new FeeRateQueries(node)::feeRates, graph::channel),
                 new PageSources.Forwards(history::htlcs, history::latest, history::failures),
                 new PageSources.Books(books::report, books::totalsSince, books::days),
@@ -120,9 +118,8 @@ final class ApiAssembly implements AutoCloseable {
         rpcs = Rpcs.of(new StateService(),
                 new NodeService(nodeQueries, members, metrics, process, node.stop()::get),
                 new MacaroonService(access, process.upgrades()),
-                new ChannelService(nodeQueries, channels, pendingChannels, new CloseCalls(node), aliases, feerates,
-                        streams),
-                new SweepService(nodeQueries, pendingChannels, feerates),
+                new ChannelService(channels, new CloseCalls(node), aliases, feerates, streams),
+                new SweepService(channels, feerates),
                 new SpliceService(new SpliceCalls(node, psbts)),
                 new BackupService(backups, streams),
                 new FundingService(new OpeningCalls(node), new FundingCalls(node, psbts, addresses),

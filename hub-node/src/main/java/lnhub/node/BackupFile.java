@@ -8,12 +8,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.api.ChannelBackupApi;
-import lnhub.actors.api.ChannelBackupApi.Backup;
-import lnhub.actors.api.ChannelBackupApi.Backups;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
+import lnhub.actors.backup.ChannelBackups;
+import lnhub.actors.backup.ChannelBackups.Backup;
+import lnhub.actors.backup.ChannelBackups.Backups;
 import lnhub.ops.access.DataFiles;
 import lnhub.ops.access.ImpatientDisk;
 import lnhub.protocol.crypto.Hashes;
@@ -34,7 +34,7 @@ final class BackupFile implements Updates<Backups>, AutoCloseable {
 
     private final Path file;
     private final ImpatientDisk disk = new ImpatientDisk();
-    private final ChannelBackupApi channels;
+    private final ChannelBackups channels;
     private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor(
             task -> Thread.ofPlatform().daemon().name("channel-backup").unstarted(task));
     private volatile Backups latest;
@@ -44,7 +44,7 @@ final class BackupFile implements Updates<Backups>, AutoCloseable {
     private boolean failing;
     private Future<?> retry = CompletableFuture.completedFuture(null);
 
-    private BackupFile(Path file, ChannelBackupApi channels) {
+    private BackupFile(Path file, ChannelBackups channels) {
         this.file = file;
         this.channels = channels;
     }
@@ -55,7 +55,7 @@ final class BackupFile implements Updates<Backups>, AutoCloseable {
     }
 
     /** @param folder of the node's network, which is there */
-    static BackupFile keep(Path folder, ChannelBackupApi channels) {
+    static BackupFile keep(Path folder, ChannelBackups channels) {
         BackupFile backup = new BackupFile(folder.resolve(NAME), channels);
         backup.subscription = channels.follow(backup);
         return backup;

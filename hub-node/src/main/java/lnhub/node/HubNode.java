@@ -27,7 +27,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.ChainView;
@@ -316,7 +315,7 @@ public final class HubNode implements RunningNode {
         ServerAccess access = access(config, seed, tables);
         Path backups = DataFiles.networks(dataFolder).resolve(config.network());
         ApiServices node = assembly.apiServices(config.network(), lightning, new KeptBackup(backups), this::stopAsTold);
-        ChannelBackupApi channelBackups = new BackupCalls(node);
+        BackupCalls channelBackups = new BackupCalls(node);
         ApiAssembly services = own(new ApiAssembly(assembly.actors(), node, channelBackups, towers, access,
                 new ProcessControl(config.warnings(), databaseChecks, new LogLevels(), versions)));
         own(BackupFile.keep(backups, channelBackups));

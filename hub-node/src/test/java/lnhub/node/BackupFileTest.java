@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
+import lnhub.actors.backup.ChannelBackups;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -40,7 +40,7 @@ class BackupFileTest {
     private Path folder;
 
     /** Channels are letters here, and a backup those behind a sign. */
-    private record Letters(String now) implements ChannelBackupApi {
+    private record Letters(String now) implements ChannelBackups {
         @Override
         public CompletionStage<Void> keep(Bytes backup) {
             throw new UnsupportedOperationException("the file keeps what it is told");
@@ -49,16 +49,6 @@ class BackupFileTest {
         private static Backup of(String letters) {
             return new Backup(letters.chars().mapToObj(letter -> new OutPoint(Bytes32.ZEROES, letter)).toList(),
                     Bytes.wrap(("=" + letters).getBytes(StandardCharsets.US_ASCII)));
-        }
-
-        @Override
-        public CompletionStage<Backup> backup(OutPoint channel) {
-            throw new AssertionError(channel);
-        }
-
-        @Override
-        public CompletionStage<Backups> backups() {
-            return CompletableFuture.completedFuture(new Backups(List.of(), of(now), 0));
         }
 
         @Override
@@ -77,7 +67,7 @@ class BackupFileTest {
 
         @Override
         public Subscription follow(Updates<Backups> updates) {
-            backups().thenAccept(updates::next);
+            updates.next(new Backups(List.of(), of(now), 0));
             return () -> { };
         }
 
@@ -140,7 +130,7 @@ class BackupFileTest {
         log.addAppender(lines);
         try (BackupFile file = BackupFile.keep(folder, new Letters("a"))) {
             for (int lost : new int[] {0, 2, 2, 0, 1, 3}) {
-                file.next(new ChannelBackupApi.Backups(List.of(), Letters.of("a"), lost));
+                file.next(new ChannelBackups.Backups(List.of(), Letters.of("a"), lost));
                 CompletableFuture<Void> written = new CompletableFuture<>();
                 file.whenRead(() -> written.complete(null));
                 assertThat(written).succeedsWithin(Duration.ofMinutes(1));

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.actors.api.CloseKind;
+import lnhub.actors.directory.CloseKind;
 import lnhub.actors.directory.DirectoryLog;
 import lnhub.actors.directory.Tables;
 import lnhub.persistence.tables.BookChannels;

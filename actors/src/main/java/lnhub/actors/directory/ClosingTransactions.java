@@ -1,14 +1,16 @@
 package lnhub.actors.directory;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.CloseKind;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
+import lnhub.persistence.tables.ChannelClosings;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closing;
+import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.commitment.ChannelParams;
@@ -67,6 +69,22 @@ public final class ClosingTransactions {
         };
     }
 
+    /**
+     * The row of a channel whose close has just confirmed, before {@link DirectoryLog} writes it. What a force close
+     * has not swept yet does not count as settled.
+     */
+    public static ChannelClosings.Closing confirmed(ShownChannel shown) {
+        OnChain state = (OnChain) shown.state();
+        Funded funded = state.funded();
+        CloseKind kind = expected(state).orElseThrow();
+        Spender spender = spender(state).orElseThrow();
+        return new ChannelClosings.Closing(shown.ref().toHex(), shown.revision(), funded.funding().outPoint(),
+                funded.params().remoteNodeId(), funded.routingId(), funded.funding().capacitySat(),
+                funded.params().funder(), kind.name(), spender.transaction().txid(), spender.height(),
+                kind == CloseKind.COOPERATIVE ? settledSat(spender.transaction(), funded.deliveryScript()) : 0, false,
+                funded.localShutdownFirst(), List.of());
+    }
+
     private static CloseKind kind(FundingSpend spend) {
         return switch (spend) {
             case FundingSpend.MutualClose close -> CloseKind.COOPERATIVE;
@@ -107,7 +125,7 @@ public final class ClosingTransactions {
     }
 
     /** What a mutual close pays to our closing script. */
-    public static long settledSat(ChainTransaction transaction, Bytes deliveryScript) {
+    static long settledSat(ChainTransaction transaction, Bytes deliveryScript) {
         return transaction.outputs().stream().filter(output -> output.scriptPubkey().equals(deliveryScript))
                 .mapToLong(TransactionOutput::amountSat).sum();
     }

@@ -20,7 +20,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import lnhub.actors.BriefFailure;
 import lnhub.actors.DistinctMailbox;
-import lnhub.actors.api.CloseKind;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.forward.ChannelStateChanges;

@@ -13,8 +13,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.CloseChannel;
-import lnhub.actors.api.CloseUpdate;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Updates;
 import lnhub.actors.directory.ClosingTransactions;

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -16,7 +17,6 @@ import java.util.stream.Stream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.SpliceApi;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Wallet;
@@ -49,8 +49,11 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
 
-/** The operator's splices: chooses what we contribute, and asks the channel, wherever it is hosted. */
-public final class SpliceCalls implements SpliceApi {
+/**
+ * The operator's splices: chooses what we contribute, and asks the channel, wherever it is hosted. A call ends when
+ * both sides have signed and the transaction is published. After DEADLINE_EXCEEDED the splice may still be signed.
+ */
+public final class SpliceCalls {
     /** Beyond the 60 seconds after which a channel gives a splice up. */
     private static final Duration SIGNED_WITHIN = Duration.ofSeconds(75);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
@@ -64,12 +67,24 @@ public final class SpliceCalls implements SpliceApi {
     /** Two calls for one channel lease under the same name, and each would release the other's UTXOs. */
     private final Set<ChannelRef> underWay = ConcurrentHashMap.newKeySet();
 
+    /**
+     * @param channel its channel point, or one that it had or will have
+     * @param feeratePerKw empty: as the chain estimates, and for a replacement at least what that takes
+     * @param requestId repeated with the same one, a call returns the first result; may be empty
+     */
+    public record Order(OutPoint channel, OptionalInt feeratePerKw, String requestId) {
+    }
+
+    /** @param warnings of limits that keep a channel that has grown from using its whole capacity */
+    public record Result(Splices.Receipt receipt, List<String> warnings) {
+    }
+
     public SpliceCalls(ApiServices services, PsbtApi psbts) {
         this.services = services;
         this.wallet = new SpliceInputs(services, psbts);
     }
 
-    @Override
+    /** Adds this much to our balance. The wallet pays that and the fee. */
     public CompletionStage<Result> in(Order order, long amountSat) {
         Refusals.within("the amount in satoshi", amountSat, 1, UnsignedTransaction.MAX_MONEY_SAT);
         return splice(order, "in " + amountSat, false, (funded, perKw) -> fund(funded, amountSat, perKw),
@@ -81,7 +96,7 @@ public final class SpliceCalls implements SpliceApi {
                 .thenApply(wallets -> SplicePlan.in(funded, wallets, feeratePerKw));
     }
 
-    @Override
+    /** Our balance pays the amount and the fee. @param address empty: a new one of the wallet */
     public CompletionStage<Result> out(Order order, long amountSat, Optional<String> address) {
         Refusals.within("the amount in satoshi", amountSat, 1, UnsignedTransaction.MAX_MONEY_SAT);
         Wallet own = services.chain().wallet();
@@ -92,7 +107,7 @@ public final class SpliceCalls implements SpliceApi {
                         .thenApply(to -> SplicePlan.out(new TransactionOutput(amountSat, to), perKw)));
     }
 
-    @Override
+    /** Replaces our pending splice by one with a higher feerate. */
     public CompletionStage<Result> bump(Order order) {
         return splice(order, "bump", true, (funded, perKw) -> wallet.ofLatest(funded)
                 .thenApply(inputs -> SplicePlan.replacing(funded, inputs, perKw)))
@@ -158,7 +173,7 @@ public final class SpliceCalls implements SpliceApi {
     }
 
     private static Result result(Splices.Receipt receipt) {
-        return new Result(receipt.funding(), receipt.capacitySat(), receipt.feeSat(), List.of());
+        return new Result(receipt, List.of());
     }
 
     /** BOLT 2 has no way to change max_htlc_value_in_flight_msat after the opening. */
@@ -167,7 +182,7 @@ public final class SpliceCalls implements SpliceApi {
         ChannelParams params = funded.params();
         long maximumMsat = all.get(params.ref()).map(all::operatorsPolicy).map(RelayPolicy::htlcMaximumMsat)
                 .orElse(Long.MAX_VALUE);
-        return new Result(result.channelPoint(), result.capacitySat(), result.feeSat(), Stream.of(
+        return new Result(result.receipt(), Stream.of(
                 limit(result, params.remote().maxHtlcValueInFlightMsat(),
                         "the peer accepts at most %,d sat in flight, as agreed when the channel was opened"),
                 limit(result, params.local().maxHtlcValueInFlightMsat(),
@@ -177,7 +192,7 @@ public final class SpliceCalls implements SpliceApi {
     }
 
     private static Optional<String> limit(Result result, long limitMsat, String text) {
-        return Long.compareUnsigned(limitMsat, result.capacitySat() * 1000) >= 0 ? Optional.empty()
+        return Long.compareUnsigned(limitMsat, result.receipt().capacitySat() * 1000) >= 0 ? Optional.empty()
                 : Optional.of(String.format(Locale.ROOT, text, limitMsat / 1000));
     }
 

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import lnhub.actors.api.CloseKind;
+import lnhub.actors.directory.CloseKind;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.directory.Tables;
 import lnhub.actors.services.ApiServices;

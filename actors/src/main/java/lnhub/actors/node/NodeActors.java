@@ -29,8 +29,8 @@ import lnhub.actors.Questions;
 import lnhub.actors.Reconciler;
 import lnhub.actors.acceptor.Acceptors;
 import lnhub.actors.acceptor.Verdict;
-import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.PeerAddress;
+import lnhub.actors.backup.ChannelBackups;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.backup.SavedSplices;
 import lnhub.actors.books.BookCalls;
@@ -506,7 +506,7 @@ public final class NodeActors {
     }
 
     /** @param recover whether channels that peers return are restored, instead of giving peers new backups */
-    public void exchangeBackups(ChannelBackupApi backups, boolean recover) {
+    public void exchangeBackups(ChannelBackups backups, boolean recover) {
         peerStorage.start(backups, recover);
     }
 

@@ -16,9 +16,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
+import lnhub.actors.backup.ChannelBackups;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.backup.ReturnedChannels;
 import lnhub.actors.backup.SavedChannel;
@@ -42,7 +42,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 
 /** Makes backups of what the node's processes show of their channels, and gives them back to channels that are lost. */
-public final class BackupCalls implements ChannelBackupApi {
+public final class BackupCalls implements ChannelBackups {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
     private static final Duration PEER_WITHIN = Duration.ofSeconds(5);
 
@@ -59,7 +59,10 @@ public final class BackupCalls implements ChannelBackupApi {
 
     // --- making ---
 
-    @Override
+    /**
+     * Refuses with NOT_FOUND when there is no such channel, or nothing of it yet that could be saved, and with
+     * UNAVAILABLE while it may still wake up.
+     */
     public CompletionStage<Backup> backup(OutPoint channel) {
         return services.channels().members().find(channel).thenCompose(found -> found.map(ShownChannel::state)
                 .filter(Live.class::isInstance).map(Live.class::cast).filter(SavedChannel::isWorthIt)
@@ -77,7 +80,11 @@ public final class BackupCalls implements ChannelBackupApi {
         return channel.txid().reversed() + ":" + Integer.toUnsignedString(channel.index());
     }
 
-    @Override
+    /**
+     * Of every channel that is not over. Refuses with UNAVAILABLE while some of them still wake up, and with
+     * FAILED_PRECONDITION where there was never one: who has lost his database must not put nothing in the place of the
+     * backup that he has.
+     */
     public CompletionStage<Backups> backups() {
         return made().thenApply(made -> made.orElseThrow(() -> Refusals.precondition("there was never a channel here, "
                 + "so there is nothing to save. If this node has lost its database, keep the backup that you have, and "

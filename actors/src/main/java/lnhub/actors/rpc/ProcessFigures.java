@@ -76,7 +76,7 @@ public final class ProcessFigures {
         return switch (state) {
             case AwaitingSignature opening -> ChannelState.OPENING;
             case AwaitingReady opening -> ChannelState.OPENING;
-            case Normal open when !ChannelQueries.isShuttingDown(open) ->
+            case Normal open when !open.funded().isShuttingDown() ->
                     connected ? ChannelState.ACTIVE : ChannelState.INACTIVE;
             case OnChain ended -> ChannelState.ON_CHAIN;
             default -> ChannelState.CLOSING;
@@ -96,7 +96,7 @@ public final class ProcessFigures {
     private static Held held(Normal state, boolean connected) {
         Commitments commitments = state.funded().commitments();
         Tally tally = Tally.of(commitments, View.LOCAL, List.of());
-        boolean active = connected && !ChannelQueries.isShuttingDown(state);
+        boolean active = connected && !state.funded().isShuttingDown();
         return new Held(active ? 1 : 0, tally.toHolderMsat(), tally.toOtherMsat(),
                 tally.inFlightMsat(),
                 commitments.received().size(), commitments.offered().size());

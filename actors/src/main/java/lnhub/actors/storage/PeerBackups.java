@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import lnhub.actors.api.ChannelBackupApi;
+import lnhub.actors.backup.ChannelBackups;
 import lnhub.actors.backup.SavedChannel;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.protocol.crypto.PublicKey;
@@ -79,7 +79,7 @@ final class PeerBackups {
      *
      * @param unknown told of them, with the peer that has returned them; perhaps again
      */
-    void keepReturned(ChannelBackupApi backups, BiConsumer<PublicKey, List<SavedChannel>> unknown) throws SQLException {
+    void keepReturned(ChannelBackups backups, BiConsumer<PublicKey, List<SavedChannel>> unknown) throws SQLException {
         for (Map.Entry<PublicKey, List<SavedChannel>> returned : Map.copyOf(unsafe).entrySet()) {
             PublicKey peer = returned.getKey();
             if (beingKept.contains(peer)) {

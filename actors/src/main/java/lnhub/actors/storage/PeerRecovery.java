@@ -10,9 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.PeerAddress;
 import lnhub.actors.api.Refused;
+import lnhub.actors.backup.ChannelBackups;
 import lnhub.actors.backup.SavedChannel;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.crypto.PublicKey;
@@ -34,7 +34,7 @@ final class PeerRecovery {
     private static final int DIALS_PER_LOOK = 16;
 
     private final PeerStorageService.Node node;
-    private final ChannelBackupApi backups;
+    private final ChannelBackups backups;
     private final Map<ChannelRef, Found> found = new ConcurrentHashMap<>();
     private final Map<PublicKey, Dials> dials = new HashMap<>();
     /** Those who need not be dialled any more: they were connected for long enough to return a blob. */
@@ -51,7 +51,7 @@ final class PeerRecovery {
     private record Dials(int count, long nextNanos) {
     }
 
-    PeerRecovery(PeerStorageService.Node node, ChannelBackupApi backups) {
+    PeerRecovery(PeerStorageService.Node node, ChannelBackups backups) {
         this.node = node;
         this.backups = backups;
     }

@@ -13,9 +13,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import lnhub.actors.api.ChannelBackupApi;
 import lnhub.actors.api.PeerAddress;
 import lnhub.actors.api.Updates;
+import lnhub.actors.backup.ChannelBackups;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.peer.PeerConnection;
@@ -51,7 +51,7 @@ public final class PeerStorageService implements StorageMessages {
             Consumer<PeerAddress> dial, LongSupplier nanoTime) {
     }
 
-    private record Started(ChannelBackupApi backups, Optional<PeerRecovery> recovery) {
+    private record Started(ChannelBackups backups, Optional<PeerRecovery> recovery) {
     }
 
     public PeerStorageService(Node node, BlobsOfPeers theirs) {
@@ -65,12 +65,12 @@ public final class PeerStorageService implements StorageMessages {
      *
      * @param recover whether returned channels are restored; no blob is sent then
      */
-    public void start(ChannelBackupApi backups, boolean recover) {
+    public void start(ChannelBackups backups, boolean recover) {
         started = Optional.of(new Started(backups,
                 recover ? Optional.of(new PeerRecovery(node, backups)) : Optional.empty()));
         backups.follow(new Updates<>() {
             @Override
-            public void next(ChannelBackupApi.Backups made) {
+            public void next(ChannelBackups.Backups made) {
                 ours.changed(made.all().bytes());
             }
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
-import lnhub.actors.api.CloseKind;
+import lnhub.actors.directory.CloseKind;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
@@ -87,7 +87,7 @@ class AbandonedUnderALaterRowTest {
                 ((Live) PENDING).funded().commitments(), TestStates.signer(TestStates.ref(1))))));
         record(3, ABANDONED);
 
-        assertThat(TestHub.get(hub.pendingChannels.closed())).hasSize(1);
+        assertThat(TestHub.get(hub.channelQueries.closed())).hasSize(1);
         assertThat(hub.tables.closings().ownFundings(CloseKind.FUNDING_CANCELED.name()))
                 .containsExactly(TestStates.funding(1).txid());
     }

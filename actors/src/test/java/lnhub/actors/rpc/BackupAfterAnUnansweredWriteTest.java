@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import lnhub.actors.api.ChannelBackupApi.Backups;
+import lnhub.actors.backup.ChannelBackups.Backups;
 import lnhub.actors.peer.TestConnection;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

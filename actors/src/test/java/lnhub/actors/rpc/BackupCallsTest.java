@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.ChannelBackupApi;
-import lnhub.actors.api.ChannelBackupApi.Backups;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.backup.BackupParts;
+import lnhub.actors.backup.ChannelBackups;
+import lnhub.actors.backup.ChannelBackups.Backups;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.backup.SavedChannel;
 import lnhub.actors.messages.ChannelCommand;
@@ -81,13 +81,13 @@ class BackupCallsTest {
             hub.show(2, TestStates.awaitingReady(2));
             hub.show(3, TestStates.accepted(3));
             hub.show(4, TestStates.awaitingSignature(4));
-            ChannelBackupApi api = hub.backups;
+            BackupCalls api = hub.backups;
             Backups made = TestHub.get(api.backups());
             assertThat(made.all().channels()).containsExactly(TestStates.funding(1), TestStates.funding(2));
             assertThat(api.verify(made.all().bytes())).isEqualTo(made.all().channels());
             assertThat(TestHub.get(api.backup(TestStates.funding(2)))).isEqualTo(made.single().getLast());
             assertThat(BackupParts.divide(made.all().bytes(), 1))
-                    .isEqualTo(made.single().stream().map(ChannelBackupApi.Backup::bytes).toList());
+                    .isEqualTo(made.single().stream().map(ChannelBackups.Backup::bytes).toList());
             assertRefused(api.backup(TestStates.funding(3)), Code.NOT_FOUND, "no channel that has its funding");
             Bytes bytes = made.all().bytes();
             assertThatThrownBy(() -> api.verify(bytes.slice(0, bytes.length() - 1)))
@@ -134,7 +134,7 @@ class BackupCallsTest {
     void whatOnlyAnEarlierBackupKnowsIsKeptUntilItIsOver() throws Exception {
         try (TestHub hub = start(1, 2); TestHub empty = start("empty")) {
             Bytes earlier = TestHub.get(hub.backups.backups()).all().bytes();
-            ChannelBackupApi api = empty.backups;
+            BackupCalls api = empty.backups;
             put(empty, 3, true);
             var nothing = TestHub.get(api.backups()).all();
             assertThat(nothing.channels()).isEmpty();
@@ -151,7 +151,7 @@ class BackupCallsTest {
         try (TestHub hub = start(1, 2); TestHub lost = start("lost")) {
             Backups all = TestHub.get(hub.backups.backups());
             assertThat(all.lost()).isZero();
-            ChannelBackupApi api = lost.backups;
+            BackupCalls api = lost.backups;
             assertRefused(api.backups(), Code.FAILED_PRECONDITION, "keep the backup that you have");
             lost.keptBackup = all.all().bytes();
             Backups kept = TestHub.get(api.backups());
@@ -181,7 +181,7 @@ class BackupCallsTest {
             Backups all = TestHub.get(hub.backups.backups());
             Bytes bytes = all.all().bytes();
             lost.keptBackup = bytes.slice(0, bytes.length() - 1);
-            ChannelBackupApi api = lost.backups;
+            BackupCalls api = lost.backups;
             assertThat(TestHub.get(api.backups()).all().channels())
                     .containsExactly(TestStates.funding(1), TestStates.funding(2));
             byte[] changed = bytes.toArray();
@@ -218,7 +218,7 @@ class BackupCallsTest {
     void onlyWhatIsLostIsRestoredAndOnlyOnce() throws Exception {
         try (TestHub hub = start(1); TestHub lost = start("lost")) {
             List<Bytes> backup = List.of(TestHub.get(hub.backups.backups()).all().bytes());
-            ChannelBackupApi api = lost.backups;
+            BackupCalls api = lost.backups;
             CompletionStage<Integer> first = api.restore(backup);
             answer(lost, ChannelState.NEW);
             var told = (Command.Restore) lost.channel.expectMessageClass(ChannelCommand.Tell.class).command();

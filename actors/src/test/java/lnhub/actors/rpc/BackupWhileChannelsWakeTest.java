@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import lnhub.actors.api.ChannelBackupApi.Backups;
+import lnhub.actors.backup.ChannelBackups.Backups;
 import lnhub.actors.news.ChannelNews;
 import lnhub.actors.services.Refusals;
 import org.junit.jupiter.api.AfterEach;

@@ -228,7 +228,7 @@ class BatchOpeningTest {
         beginWithLast(outcomes);
         lastState = hub.show(2, TestStates.awaitingSignature(2));
         answer.cancel(true);
-        assertThat(TestHub.get(hub.pendingChannels.pending())).isEmpty();
+        assertThat(TestHub.get(hub.channelQueries.pending())).isEmpty();
         last.expectMessageClass(Command.GiveUpOpening.class);
         assertThat(hub.wallet.held).as("its peer may have signed just then").hasSize(1);
         lastState = lastState.apply(new Event.FundingAbandoned(Errand.GIVEN_UP));

@@ -6,51 +6,31 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.Channel;
-import lnhub.actors.api.Htlc;
-import lnhub.actors.api.Limits;
-import lnhub.actors.api.PendingChannel;
-import lnhub.actors.api.PendingState;
 import lnhub.actors.directory.ChannelSummary;
 import lnhub.actors.peer.TestConnection;
+import lnhub.actors.rpc.PendingChannel.Stage;
+import lnhub.protocol.channel.Balances;
+import lnhub.protocol.channel.Balances.InFlight;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
-import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("ci")
 class ChannelQueriesTest extends HubFixture {
-    private Channel only() throws Exception {
-        List<Channel> channels = TestHub.get(hub.channelQueries.open());
+    private ChannelView only() throws Exception {
+        List<ChannelView> channels = TestHub.get(hub.channelQueries.open());
         assertThat(channels).hasSize(1);
         return channels.getFirst();
     }
 
-    private static void assertConserved(Channel channel) {
-        assertThat(channel.localMsat() + channel.remoteMsat()
-                + channel.htlcs().stream().mapToLong(Htlc::amountMsat).sum()).isEqualTo(channel.capacitySat() * 1000);
-    }
-
-    @Test
-    void aFreshChannelHasWhatItsOpeningGave() throws Exception {
-        hub.show(1, TestStates.normal(1));
-        Channel channel = only();
-        assertThat(channel.channelPoint()).isEqualTo(TestStates.funding(1));
-        assertThat(channel.shortChannelId()).contains(TestStates.id(1));
-        assertThat(channel.localMsat()).isEqualTo(900_000_000);
-        assertThat(channel.pushedMsat()).isEqualTo(TestStates.PUSHED_MSAT);
-        assertThat(channel.commitWeight()).isEqualTo(1124);
-        assertThat(channel.commitFeeSat()).isEqualTo(2_810);
-        assertThat(channel.format()).isEqualTo(CommitmentFormat.ANCHORS);
-        // What binds us is what the peer asked for, but for our own dust limit.
-        assertThat(channel.local()).isEqualTo(new Limits(720, 12_000, 354, 900_000_000, 2_000, 483));
-        assertThat(channel.remote()).isEqualTo(new Limits(144, 10_000, 546, 900_000_000, 1_000, 30));
-        assertConserved(channel);
+    private static void assertConserved(Balances balances) {
+        assertThat(balances.localMsat() + balances.remoteMsat() + balances.htlcs().stream()
+                .mapToLong(InFlight::amountMsat).sum()).isEqualTo(TestStates.CAPACITY_SAT * 1000);
     }
 
     /** Tools take for closed what is not in the list. */
@@ -62,26 +42,16 @@ class ChannelQueriesTest extends HubFixture {
         hub.awaitLogged(2, 2);
         hub.channels.left(TestStates.ref(2));
         hub.awake = false;
-        CompletionStage<List<Channel>> list = hub.channelQueries.open();
+        CompletionStage<List<ChannelView>> list = hub.channelQueries.open();
         hub.show(2, TestStates.normal(2));
         assertThat(TestHub.get(list)).hasSize(2);
-    }
-
-    /** So an operator sees whose HTLCs fill a channel. */
-    @Test
-    void anHtlcTellsByWhichChannelItCame() throws Exception {
-        hub.show(1, TestStates.normal(1));
-        hub.show(2, TestStates.withOutgoing(TestStates.normal(2), 30_000_000,
-                new Origin.Forwarded(TestStates.ref(1), 7)));
-        assertThat(TestHub.get(hub.channelQueries.open())).flatExtracting(Channel::htlcs).singleElement()
-                .extracting(Htlc::forwardingChannel).isEqualTo(Optional.of(TestStates.id(1)));
     }
 
     @Test
     void anHtlcIsTakenOffItsOffererUntilItIsSettled() throws Exception {
         hub.show(1, TestStates.withIncoming(TestStates.normal(1), 20_000_000));
-        Channel incoming = only();
-        assertThat(incoming.htlcs()).containsExactly(new Htlc(true, 0, 20_000_000, TestStates.HASH, 700, false,
+        Balances incoming = only().balances();
+        assertThat(incoming.htlcs()).containsExactly(new InFlight(true, 0, 20_000_000, TestStates.HASH, 700, false,
                 Optional.empty()));
         assertThat(incoming.remoteMsat()).isEqualTo(80_000_000);
         assertThat(incoming.commitWeight()).isEqualTo(1124 + 172);
@@ -90,15 +60,15 @@ class ChannelQueriesTest extends HubFixture {
 
         ChannelState offered = TestStates.withOutgoing(TestStates.normal(1), 30_000_000);
         hub.show(1, offered);
-        Channel outgoing = only();
-        assertThat(outgoing.htlcs()).containsExactly(new Htlc(false, 0, 30_000_000, TestStates.HASH, 700, true,
+        Balances outgoing = only().balances();
+        assertThat(outgoing.htlcs()).containsExactly(new InFlight(false, 0, 30_000_000, TestStates.HASH, 700, true,
                 Optional.empty()));
         assertThat(outgoing.localMsat()).isEqualTo(870_000_000);
         assertThat(outgoing.sentMsat()).isZero();
         assertConserved(outgoing);
 
         hub.show(1, TestStates.outgoingFulfilled(offered, 1));
-        Channel settled = only();
+        Balances settled = only().balances();
         assertThat(settled.htlcs()).isEmpty();
         assertThat(settled.localMsat()).isEqualTo(870_000_000);
         assertThat(settled.sentMsat()).isEqualTo(30_000_000);
@@ -116,9 +86,9 @@ class ChannelQueriesTest extends HubFixture {
         hub.nanos.set(12_000_000_000L);
         hub.channels.update(TestStates.ref(1), TestStates.normal(1), false, 1);
         hub.nanos.set(20_000_000_000L);
-        Channel channel = only();
-        assertThat(channel.lifetime()).isEqualTo(Duration.ofSeconds(20));
-        assertThat(channel.uptime()).isEqualTo(Duration.ofSeconds(7));
+        ChannelView channel = only();
+        assertThat(channel.shown().seenFor()).isEqualTo(Duration.ofSeconds(20));
+        assertThat(channel.shown().connectedFor()).isEqualTo(Duration.ofSeconds(7));
         assertThat(channel.active()).isFalse();
     }
 
@@ -128,7 +98,7 @@ class ChannelQueriesTest extends HubFixture {
         hub.show(1, TestStates.withOutgoing(TestStates.normal(1), 30_000_000,
                         new Origin.Forwarded(TestStates.ref(2), 0))
                 .apply(new Event.ForceCloseStarted("an HTLC has expired", TestStates.spender(1).raw())));
-        assertThat(find(TestHub.get(hub.pendingChannels.pending()), 1).claims())
+        assertThat(find(TestHub.get(hub.channelQueries.pending()), 1).claims())
                 .anyMatch(claim -> claim.deadline().isPresent());
     }
 
@@ -142,16 +112,15 @@ class ChannelQueriesTest extends HubFixture {
         hub.show(4, TestStates.normal(4).apply(TestStates.spent(TestStates.spender(4), 599,
                 new FundingSpend.Unknown("none that we know"))));
         hub.show(5, TestStates.normal(5));
-        List<PendingChannel> pending = TestHub.get(hub.pendingChannels.pending());
+        List<PendingChannel> pending = TestHub.get(hub.channelQueries.pending());
         assertThat(pending).hasSize(3);
-        assertThat(find(pending, 2).state()).isEqualTo(PendingState.OPENING);
+        assertThat(find(pending, 2).stage()).isEqualTo(Stage.OPENING);
         assertThat(find(pending, 2).confirmationsNeeded()).isEqualTo(3);
-        assertThat(find(pending, 2).limboSat()).isZero();
-        assertThat(find(pending, 3).state()).isEqualTo(PendingState.WAITING_CLOSE);
-        assertThat(find(pending, 4).state()).isEqualTo(PendingState.FORCE_CLOSING);
+        assertThat(find(pending, 2).funds().limboSat()).isZero();
+        assertThat(find(pending, 3).stage()).isEqualTo(Stage.WAITING_CLOSE);
+        assertThat(find(pending, 4).stage()).isEqualTo(Stage.FORCE_CLOSING);
         assertThat(find(pending, 4).closingTxid()).contains(TestStates.spender(4).txid());
-        assertThat(find(pending, 4).limboSat()).as("none of its outputs is ours").isZero();
-        assertThat(find(pending, 4).localReserveSat()).isEqualTo(12_000);
+        assertThat(find(pending, 4).funds().limboSat()).as("none of its outputs is ours").isZero();
         assertThat(only().channelPoint()).isEqualTo(TestStates.funding(5));
         hub.chain.with(FakeChain.HEIGHT);
         NodeInfo info = TestHub.get(hub.nodeQueries.info());
@@ -169,7 +138,7 @@ class ChannelQueriesTest extends HubFixture {
         Bytes raw = Bytes.fromHex("02000000" + "01" + TestStates.funding(2).txid().toHex() + "01000000" + "00"
                 + "00000080" + "01" + "e803000000000000" + "16" + TestStates.CLOSE_SCRIPT.toHex() + "00000020");
         hub.show(2, TestStates.normal(2).apply(new Event.ForceCloseStarted("asked", raw)));
-        List<PendingChannel> pending = TestHub.get(hub.pendingChannels.pending());
+        List<PendingChannel> pending = TestHub.get(hub.channelQueries.pending());
         assertThat(find(pending, 1).closingTransaction()).isEmpty();
         assertThat(find(pending, 2).closingTransaction()).contains(raw);
         assertThat(find(pending, 2).closingTxid()).contains(ChainTransaction.parse(raw).txid());

@@ -23,6 +23,6 @@ class ClaimOfAChannelThatWasNeverFundedTest extends HubFixture {
 
     @Test
     void norAmongPendingChannels() throws Exception {
-        assertThat(TestHub.get(hub.pendingChannels.pending()).getFirst().claims()).isEmpty();
+        assertThat(TestHub.get(hub.channelQueries.pending()).getFirst().claims()).isEmpty();
     }
 }

@@ -3,7 +3,6 @@ package lnhub.actors.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import lnhub.actors.api.PendingChannel;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.claims.ChainTransaction;
@@ -53,18 +52,18 @@ class ClaimOutOfTheMempoolTest extends HubFixture {
     void theClosingTransactionIsTheOneInTheMempool() throws Exception {
         ChainTransaction peers = ChainTransaction.parse(Bytes.fromHex(commitment.raw().toHex()
                 .replace("e803000000000000", "d007000000000000")));
-        assertThat(TestHub.get(hub.pendingChannels.pending()).getFirst().closingTxid()).contains(commitment.txid());
+        assertThat(TestHub.get(hub.channelQueries.pending()).getFirst().closingTxid()).contains(commitment.txid());
 
         hub.chain.children.add(peers);
 
-        PendingChannel listed = TestHub.get(hub.pendingChannels.pending()).getFirst();
+        PendingChannel listed = TestHub.get(hub.channelQueries.pending()).getFirst();
         assertThat(listed.closingTxid()).contains(peers.txid());
         assertThat(listed.closingTransaction()).contains(peers.raw());
         assertThat(listed.commitments()).isPresent();
     }
 
     private void assertAwaitsBlock(boolean expected) throws Exception {
-        PendingClaim listed = TestHub.get(hub.pendingChannels.pending()).getFirst().claims().getFirst();
+        PendingClaim listed = TestHub.get(hub.channelQueries.pending()).getFirst().claims().getFirst();
         assertThat(listed.waitsFor(FakeChain.HEIGHT, LEAST_PER_KW) == PendingClaim.WaitsFor.CONFIRMATION)
                 .as("waits for a block").isEqualTo(expected);
         assertThat(TestHub.get(hub.figures.claims())).as("in the metrics").containsExactly(listed);

@@ -6,8 +6,7 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.api.CloseKind;
-import lnhub.actors.api.ClosedChannel;
+import lnhub.actors.directory.CloseKind;
 import lnhub.persistence.tables.ChannelClosings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +28,7 @@ class ClosedBesideStrangersOpeningsTest extends HubFixture {
                     FROM channel_closing, SYSTEM_RANGE(1, 100000) AS numbers(n) WHERE kind = 'COOPERATIVE'""");
         }
 
-        assertThat(TestHub.get(hub.pendingChannels.closed())).filteredOn(one -> one.kind() == CloseKind.COOPERATIVE)
-                .extracting(ClosedChannel::channelPoint).containsExactly(TestStates.funding(1));
+        assertThat(TestHub.get(hub.channelQueries.closed())).filteredOn(one -> one.kind().equals("COOPERATIVE"))
+                .extracting(ChannelClosings.Closing::funding).containsExactly(TestStates.funding(1));
     }
 }

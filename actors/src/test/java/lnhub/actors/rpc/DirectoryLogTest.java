@@ -9,8 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import lnhub.actors.api.CloseKind;
-import lnhub.actors.api.ClosedChannel;
+import lnhub.actors.directory.CloseKind;
 import lnhub.actors.directory.ClosingTransactions;
 import lnhub.actors.directory.DirectoryLog;
 import lnhub.persistence.tables.ChannelClosings;
@@ -83,7 +82,7 @@ class DirectoryLogTest {
             hub.show(4, TestStates.awaitingSignature(4));
             hub.show(4, TestStates.awaitingSignature(4).apply(new Event.FundingAbandoned("no")));
             assertKind(closingListeners, CloseKind.FUNDING_CANCELED, 0);
-            assertThat(TestHub.get(hub.pendingChannels.closed())).hasSize(4);
+            assertThat(TestHub.get(hub.channelQueries.closed())).hasSize(4);
             closingListeners.expectNoMessage();
         }
     }
@@ -142,7 +141,7 @@ class DirectoryLogTest {
             close(hub, 1, hub.show(1, TestStates.normal(1)), commitment(1, 0));
             hub.awaitLogged(1, 2);
             closingListeners.expectNoMessage();
-            assertThat(TestHub.get(hub.pendingChannels.closed())).isEmpty();
+            assertThat(TestHub.get(hub.channelQueries.closed())).isEmpty();
         }
         // The node stopped before the chain could be asked: the channel is woken, and says that it is closed.
         try (TestHub hub = new TestHub(folder)) {
@@ -158,12 +157,12 @@ class DirectoryLogTest {
         try (TestHub hub = new TestHub(folder)) {
             hub.startLog();
             hub.woken.expectNoMessage();
-            List<ClosedChannel> closed = TestHub.get(hub.pendingChannels.closed());
+            List<ChannelClosings.Closing> closed = TestHub.get(hub.channelQueries.closed());
             assertThat(closed).singleElement().satisfies(channel -> {
-                assertThat(channel.channelPoint()).isEqualTo(TestStates.funding(1));
-                assertThat(channel.closingTxid()).isEqualTo(TestStates.bytes32(61));
-                assertThat(channel.closeHeight()).isEqualTo(FakeChain.HEIGHT);
-                assertThat(channel.remoteNodeId()).isEqualTo(TestStates.PEER);
+                assertThat(channel.funding()).isEqualTo(TestStates.funding(1));
+                assertThat(channel.txid()).isEqualTo(TestStates.bytes32(61));
+                assertThat(channel.height()).isEqualTo(FakeChain.HEIGHT);
+                assertThat(channel.peer()).isEqualTo(TestStates.PEER);
             });
         }
     }
@@ -192,7 +191,7 @@ class DirectoryLogTest {
             hub.awake = false;
             assertThat(hub.backups.backups()).succeedsWithin(Duration.ofSeconds(60));
             assertThat(DirectoryLog.open(hub.tables.directory())).isEmpty();
-            assertThat(TestHub.get(hub.pendingChannels.closed())).hasSize(1);
+            assertThat(TestHub.get(hub.channelQueries.closed())).hasSize(1);
         }
     }
 
@@ -313,7 +312,7 @@ class DirectoryLogTest {
             hub.channels.left(TestStates.ref(1));
             hub.show(1, claimed.apply(new Event.ChannelClosed(FakeChain.HEIGHT)));
             assertKind(closingListeners, CloseKind.LOCAL_FORCE, broughtSat);
-            assertThat(TestHub.get(hub.pendingChannels.closed()).getFirst().resolutions()).containsExactly(
+            assertThat(TestHub.get(hub.channelQueries.closed()).getFirst().resolutions()).containsExactly(
                     new Resolution(
                     Resolution.Type.COMMIT, Resolution.Outcome.CLAIMED, ours, broughtSat,
                     Optional.of(TestStates.bytes32(70))));

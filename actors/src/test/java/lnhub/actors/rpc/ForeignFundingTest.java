@@ -11,12 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.CloseChannel;
-import lnhub.actors.api.CloseUpdate;
 import lnhub.actors.api.OpenChannel;
 import lnhub.actors.api.OpenUpdate;
-import lnhub.actors.api.PendingChannel;
 import lnhub.actors.directory.DirectoryLog;
+import lnhub.actors.funding.CloseChannel;
+import lnhub.actors.funding.CloseUpdate;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.AwaitingReady;
 import lnhub.protocol.channel.ChannelState;
@@ -96,7 +95,7 @@ class ForeignFundingTest {
     }
 
     private List<OutPoint> listed() throws Exception {
-        return TestHub.get(hub.pendingChannels.pending()).stream().map(PendingChannel::channelPoint).toList();
+        return TestHub.get(hub.channelQueries.pending()).stream().map(PendingChannel::channelPoint).toList();
     }
 
     /** Whoever has the transaction publishes it when its output is listed: only the peer could free the money. */

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import lnhub.actors.api.BestBlock;
-import lnhub.actors.api.ChannelEvent;
-import lnhub.actors.api.CloseKind;
 import lnhub.actors.api.Invoice;
 import lnhub.actors.api.InvoiceState;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.api.Subscription;
+import lnhub.actors.directory.ClosingTransactions;
 import lnhub.actors.invoice.InvoiceStatus;
 import lnhub.actors.invoice.InvoiceView;
 import lnhub.actors.invoice.ListedInvoice;
 import lnhub.actors.invoice.StoredInvoice;
+import lnhub.actors.news.ChannelNews;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.claims.FundingSpend;
@@ -61,7 +61,7 @@ class NewsTest extends HubFixture {
 
     @Test
     void theLifeOfAChannelIsTold() throws Exception {
-        RecordedUpdates<ChannelEvent> events = new RecordedUpdates<>();
+        RecordedUpdates<ChannelNews> events = new RecordedUpdates<>();
         hub.startLog();
         hub.channelQueries.events(events);
         hub.show(1, TestStates.awaitingSignature(1));
@@ -69,24 +69,24 @@ class NewsTest extends HubFixture {
         ChannelState open = hub.show(1, TestStates.normal(1));
         hub.show(1, TestStates.withOutgoing(open, 30_000_000));
         hub.show(1, open, false);
-        events.expect(new ChannelEvent.Pending(TestStates.funding(1)));
-        assertThat(events.next(ChannelEvent.Opened.class).channel().channelPoint()).isEqualTo(TestStates.funding(1));
-        events.expect(new ChannelEvent.Active(TestStates.funding(1), true),
-                new ChannelEvent.Active(TestStates.funding(1), false));
+        events.expect(new ChannelNews.Pending(TestStates.funding(1)));
+        assertThat(events.next(ChannelNews.Opened.class).channel().ref()).isEqualTo(TestStates.ref(1));
+        events.expect(new ChannelNews.Active(TestStates.funding(1), true),
+                new ChannelNews.Active(TestStates.funding(1), false));
         ChannelState spent = hub.show(1, open.apply(TestStates.spent(TestStates.spender(1), 599,
                 new FundingSpend.Unknown("none that we know"))));
-        assertThat(events.next(ChannelEvent.Closed.class).channel()).satisfies(closed -> {
-            assertThat(closed.kind()).isEqualTo(CloseKind.REMOTE_FORCE);
-            assertThat(closed.closeHeight()).isEqualTo(599);
-            assertThat(closed.closingTxid()).isEqualTo(TestStates.spender(1).txid());
+        assertThat(ClosingTransactions.confirmed(events.next(ChannelNews.Closed.class).channel())).satisfies(closed -> {
+            assertThat(closed.kind()).isEqualTo("REMOTE_FORCE");
+            assertThat(closed.height()).isEqualTo(599);
+            assertThat(closed.txid()).isEqualTo(TestStates.spender(1).txid());
         });
-        events.expect(new ChannelEvent.Active(TestStates.funding(1), false));
+        events.expect(new ChannelNews.Active(TestStates.funding(1), false));
         hub.show(1, spent.apply(new Event.ChannelClosed(FakeChain.HEIGHT)));
-        events.expect(new ChannelEvent.Resolved(TestStates.funding(1), true));
+        events.expect(new ChannelNews.Resolved(TestStates.funding(1), true));
         hub.show(2, TestStates.awaitingReady(2));
         hub.show(2, TestStates.awaitingReady(2).apply(new Event.FundingAbandoned("too late")));
-        events.expect(new ChannelEvent.Pending(TestStates.funding(2)),
-                new ChannelEvent.Resolved(TestStates.funding(2), false));
+        events.expect(new ChannelNews.Pending(TestStates.funding(2)),
+                new ChannelNews.Resolved(TestStates.funding(2), false));
     }
 
     private static Invoice invoice(InvoiceState state) {

@@ -21,7 +21,7 @@ class OpeningWithoutItsRowTest extends HubFixture {
         hub.channels.left(TestStates.ref(1));
         hub.awake = false; // as Awakening says while one is missed
 
-        assertThatThrownBy(() -> TestHub.get(hub.pendingChannels.pending())).cause().isInstanceOfSatisfying(
+        assertThatThrownBy(() -> TestHub.get(hub.channelQueries.pending())).cause().isInstanceOfSatisfying(
                 Refused.class,
                 refused -> assertThat(refused.code()).isEqualTo(Refused.Code.UNAVAILABLE));
     }

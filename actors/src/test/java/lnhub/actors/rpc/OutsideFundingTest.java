@@ -15,7 +15,6 @@ import lnhub.actors.api.FundingApi.Outside;
 import lnhub.actors.api.FundingApi.Step;
 import lnhub.actors.api.OpenChannel;
 import lnhub.actors.api.OpenUpdate;
-import lnhub.actors.api.PendingChannel;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.chain.Published;
@@ -187,7 +186,7 @@ class OutsideFundingTest {
     }
 
     private List<OutPoint> listed() throws Exception {
-        return TestHub.get(hub.pendingChannels.pending()).stream().map(PendingChannel::channelPoint).toList();
+        return TestHub.get(hub.channelQueries.pending()).stream().map(PendingChannel::channelPoint).toList();
     }
 
     @Test

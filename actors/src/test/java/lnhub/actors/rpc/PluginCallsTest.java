@@ -383,8 +383,8 @@ class PluginCallsTest {
     void aliasesAreThoseThatPeersWereGivenForChannelsThatAreNotPublic() {
         hub.show(1, TestStates.notPublic(1));
         hub.show(2, TestStates.normal(2));
-        assertThat(hub.channelQueries.aliases()).singleElement()
-                .satisfies(alias -> assertThat(alias.channel()).isEqualTo(TestStates.id(1)))
-                .satisfies(alias -> assertThat(alias.alias().blockHeight()).isGreaterThan(4_000_000));
+        assertThat(hub.channelQueries.aliased()).singleElement()
+                .satisfies(alias -> assertThat(alias.shortChannelId()).isEqualTo(TestStates.id(1)))
+                .satisfies(alias -> assertThat(alias.params().alias().blockHeight()).isGreaterThan(4_000_000));
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import lnhub.actors.api.PendingChannel;
 import lnhub.actors.api.Refused;
 import lnhub.actors.messages.ChannelCommand;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +20,7 @@ class SignatureThatIsBeingWrittenTest extends HubFixture {
     @Test
     void theListWaitsForTheWrite() throws Exception {
         hub.show(1, TestStates.awaitingSignature(1));
-        CompletableFuture<List<PendingChannel>> listed = hub.pendingChannels.pending().toCompletableFuture();
+        CompletableFuture<List<PendingChannel>> listed = hub.channelQueries.pending().toCompletableFuture();
         hub.channel.expectMessageClass(ChannelCommand.Query.class).replyTo()
                 .tell(new ChannelCommand.Snapshot(hub.show(1, TestStates.awaitingReady(1)), true));
         assertThat(TestHub.get(listed)).extracting(PendingChannel::channelPoint).containsExactly(TestStates.funding(1));
@@ -30,7 +29,7 @@ class SignatureThatIsBeingWrittenTest extends HubFixture {
     @Test
     void itIsRefusedWhereThatTakesTooLong() {
         hub.show(1, TestStates.awaitingSignature(1));
-        assertThatThrownBy(() -> TestHub.get(hub.pendingChannels.pending())).cause().isInstanceOfSatisfying(
+        assertThatThrownBy(() -> TestHub.get(hub.channelQueries.pending())).cause().isInstanceOfSatisfying(
                 Refused.class,
                 refused -> assertThat(refused.code()).isEqualTo(Refused.Code.UNAVAILABLE));
     }

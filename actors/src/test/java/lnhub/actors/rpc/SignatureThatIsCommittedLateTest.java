@@ -21,7 +21,7 @@ class SignatureThatIsCommittedLateTest extends HubFixture {
         hub.channels.left(TestStates.ref(1));
         ChannelState readAgain = hub.show(1, TestStates.awaitingSignature(1), false);
 
-        CompletionStage<?> listed = hub.pendingChannels.pending();
+        CompletionStage<?> listed = hub.channelQueries.pending();
         hub.channel.expectMessageClass(ChannelCommand.Query.class).replyTo()
                 .tell(new ChannelCommand.Snapshot(readAgain, false));
 

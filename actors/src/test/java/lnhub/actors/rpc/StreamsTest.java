@@ -6,12 +6,12 @@ import akka.actor.typed.ActorRef;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.CloseChannel;
-import lnhub.actors.api.CloseUpdate;
 import lnhub.actors.api.OpenChannel;
 import lnhub.actors.api.OpenUpdate;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.api.Subscription;
+import lnhub.actors.funding.CloseChannel;
+import lnhub.actors.funding.CloseUpdate;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.ChannelState;
@@ -228,8 +228,8 @@ class StreamsTest extends HubFixture {
                 new FundingSpend.MutualClose())));
         hub.show(1, state.apply(new Event.ChannelClosed(FakeChain.HEIGHT)));
         closing.expect(new CloseUpdate.Closed(txid), RecordedUpdates.END);
-        assertThat(TestHub.get(hub.pendingChannels.closed())).singleElement().satisfies(closed -> {
-            assertThat(closed.closeHeight()).isEqualTo(597);
+        assertThat(TestHub.get(hub.channelQueries.closed())).singleElement().satisfies(closed -> {
+            assertThat(closed.height()).isEqualTo(597);
             assertThat(closed.settledSat()).isEqualTo(1_000);
             assertThat(closed.shortChannelId()).contains(TestStates.id(1));
         });
@@ -239,7 +239,8 @@ class StreamsTest extends HubFixture {
     void anImportIsTrustedBeforeItIsClosedByForce() throws Exception {
         Live open = (Live) TestStates.normal(1);
         hub.show(1, ChannelState.NEW.apply(new Event.Imported(open.funded().commitments(), Optional.empty(), 0)));
-        hub.closeCalls.close(close(1, true).trustingImport(), closing);
+        hub.closeCalls.close(new CloseChannel(TestStates.funding(1), true, OptionalInt.empty(), Optional.empty(),
+                OptionalInt.empty(), false, true), closing);
 
         assertThat(hub.channel.expectMessageClass(ChannelCommand.Tell.class).command())
                 .isInstanceOf(Command.TrustImport.class);

@@ -129,7 +129,6 @@ public final class TestHub implements AutoCloseable {
     public final NodeQueries nodeQueries;
     public final PeerCalls peerCalls;
     public final ChannelQueries channelQueries;
-    public final PendingChannelQueries pendingChannels;
     public final CloseCalls closeCalls;
     public final OpeningCalls openings;
     public final GraphQueries graphQueries;
@@ -191,7 +190,6 @@ public final class TestHub implements AutoCloseable {
         nodeQueries = new NodeQueries(services);
         peerCalls = new PeerCalls(services);
         channelQueries = new ChannelQueries(services);
-        pendingChannels = new PendingChannelQueries(services);
         closeCalls = new CloseCalls(services);
         openings = new OpeningCalls(services);
         graphQueries = new GraphQueries(services);

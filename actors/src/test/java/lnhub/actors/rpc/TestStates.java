@@ -185,7 +185,7 @@ public final class TestStates {
         return withOutgoing(normal, amountMsat, new Origin.Local(HASH, 1));
     }
 
-    static ChannelState withOutgoing(ChannelState normal, long amountMsat, Origin origin) {
+    public static ChannelState withOutgoing(ChannelState normal, long amountMsat, Origin origin) {
         return normal.apply(sent(new Update.Add(0, amountMsat, HASH, 700, Bytes.EMPTY, Optional.of(origin))))
                 .apply(revoked(0)).apply(received());
     }

@@ -16,10 +16,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import lnhub.actors.api.Channel;
-import lnhub.actors.api.ChannelEvent;
-import lnhub.actors.api.CloseChannel;
-import lnhub.actors.api.CloseUpdate;
 import lnhub.actors.api.OpenChannel;
 import lnhub.actors.api.OpenUpdate;
 import lnhub.actors.api.Peer;
@@ -35,8 +31,11 @@ import lnhub.actors.directory.DirectoryTiming;
 import lnhub.actors.directory.SharedDirectory;
 import lnhub.actors.forward.HoldingRelay;
 import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.funding.CloseChannel;
+import lnhub.actors.funding.CloseUpdate;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.news.ChannelNews;
 import lnhub.actors.news.Feed;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.actors.peer.PeerPresence;
@@ -104,7 +103,7 @@ class TwoHubsTest {
         host.close();
     }
 
-    private static List<Channel> channels(TestHub hub) {
+    private static List<ChannelView> channels(TestHub hub) {
         try {
             return TestHub.get(hub.channelQueries.open());
         } catch (Exception failed) {
@@ -140,12 +139,12 @@ class TwoHubsTest {
         host.nanos.addAndGet(5_000_000_000L);
         host.show(2, TestStates.awaitingReady(2));
         asked.show(3, TestStates.normal(3), false);
-        assertThat(channels(asked)).extracting(Channel::channelPoint).containsExactly(TestStates.funding(1),
+        assertThat(channels(asked)).extracting(ChannelView::channelPoint).containsExactly(TestStates.funding(1),
                 TestStates.funding(3));
-        assertThat(channels(asked).getFirst().lifetime()).as("as its host has seen it").isGreaterThanOrEqualTo(
-                Duration.ofSeconds(5));
+        assertThat(channels(asked).getFirst().shown().seenFor()).as("as its host has seen it")
+                .isGreaterThanOrEqualTo(Duration.ofSeconds(5));
         assertThat(channels(asked)).isEqualTo(channels(host));
-        assertThat(TestHub.get(asked.pendingChannels.pending())).singleElement().satisfies(pending ->
+        assertThat(TestHub.get(asked.channelQueries.pending())).singleElement().satisfies(pending ->
                 assertThat(pending.channelPoint()).isEqualTo(TestStates.funding(2)));
         NodeInfo info = TestHub.get(asked.nodeQueries.info());
         assertThat(info.channels()).hasSize(3).filteredOn(ChannelSummary::open).extracting(ChannelSummary::connected)
@@ -279,7 +278,7 @@ class TwoHubsTest {
     @Test
     void whatHappensInOneProcessIsHeardInTheOther() throws Exception {
         RecordedUpdates<PeerEvent> peers = new RecordedUpdates<>();
-        RecordedUpdates<ChannelEvent> events = new RecordedUpdates<>();
+        RecordedUpdates<ChannelNews> events = new RecordedUpdates<>();
         Subscription following = asked.peerCalls.events(peers);
         asked.channelQueries.events(events);
         // The two find each other by themselves, sooner or later.
@@ -293,14 +292,14 @@ class TwoHubsTest {
             host.show(1, TestStates.normal(1), true);
             return assertThat(events.isQuiet()).isFalse();
         });
-        assertThat(events.next(ChannelEvent.Active.class).funding()).isEqualTo(TestStates.funding(1));
+        assertThat(events.next(ChannelNews.Active.class).funding()).isEqualTo(TestStates.funding(1));
         host.show(2, TestStates.awaitingReady(2));
         host.show(2, TestStates.normal(2));
-        ChannelEvent event = events.next(ChannelEvent.class);
-        while (!(event instanceof ChannelEvent.Opened)) {
-            event = events.next(ChannelEvent.class);
+        ChannelNews event = events.next(ChannelNews.class);
+        while (!(event instanceof ChannelNews.Opened)) {
+            event = events.next(ChannelNews.class);
         }
-        assertThat(((ChannelEvent.Opened) event).channel().channelPoint()).isEqualTo(TestStates.funding(2));
+        assertThat(((ChannelNews.Opened) event).channel().ref()).isEqualTo(TestStates.ref(2));
         following.cancel();
         probe.awaitAssert(SOON, () -> assertThat(host.feeds.peers().isWanted()).isFalse());
     }

@@ -18,10 +18,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import lnhub.actors.Questions;
-import lnhub.actors.api.ChannelBackupApi;
-import lnhub.actors.api.ChannelBackupApi.Backup;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
+import lnhub.actors.backup.ChannelBackups;
+import lnhub.actors.backup.ChannelBackups.Backup;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.backup.SavedChannel;
 import lnhub.actors.node.NodeRegistry;
@@ -64,7 +64,7 @@ class PeerStorageServiceTest {
     private final List<SavedChannel> restored = new ArrayList<>();
     private final List<SavedChannel> kept = new ArrayList<>();
     private final CompletableFuture<Void> onDisk = new CompletableFuture<>();
-    private final ChannelBackupApi backups = new Backups();
+    private final ChannelBackups backups = new Backups();
     @TempDir
     private Path folder;
     private HikariDataSource tables;
@@ -74,7 +74,7 @@ class PeerStorageServiceTest {
         return SavedChannel.of((Live) TestStates.normal(n, peer), List.of());
     }
 
-    private final class Backups implements ChannelBackupApi {
+    private final class Backups implements ChannelBackups {
         @Override
         public CompletionStage<Integer> restore(List<Bytes> files) {
             files.forEach(file -> restored.addAll(seal.open(file)));
@@ -82,8 +82,8 @@ class PeerStorageServiceTest {
         }
 
         @Override
-        public Subscription follow(Updates<ChannelBackupApi.Backups> updates) {
-            updates.next(new ChannelBackupApi.Backups(List.of(),
+        public Subscription follow(Updates<ChannelBackups.Backups> updates) {
+            updates.next(new ChannelBackups.Backups(List.of(),
                     new Backup(List.of(), seal.seal(List.of(OWN, OF_AN_LND))), 0));
             return () -> { };
         }
@@ -92,16 +92,6 @@ class PeerStorageServiceTest {
         public CompletionStage<Void> keep(Bytes backup) {
             kept.addAll(seal.open(backup));
             return onDisk;
-        }
-
-        @Override
-        public CompletionStage<Backup> backup(OutPoint channel) {
-            throw new AssertionError();
-        }
-
-        @Override
-        public CompletionStage<ChannelBackupApi.Backups> backups() {
-            throw new AssertionError();
         }
 
         @Override

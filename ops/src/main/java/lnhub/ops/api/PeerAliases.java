@@ -6,22 +6,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.actors.rpc.AliasQueries;
-import lnhub.ops.lnrpc.Channel;
 import lnhub.ops.lnrpc.ForwardingEvent;
 import lnhub.ops.lnrpc.ForwardingHistoryResponse;
-import lnhub.ops.lnrpc.ListChannelsResponse;
 import lnhub.protocol.units.ShortChannelId;
 
 /** What peers call themselves, put into answers about channels for those who ask for it. Unknown: nothing. */
 public final class PeerAliases {
     private PeerAliases() {
-    }
-
-    public static ListChannelsResponse in(ListChannelsResponse response, AliasQueries network) {
-        Map<ShortChannelId, String> aliases = of(response.getChannelsList().stream().map(Channel::getChanId), network);
-        List<Channel> named = response.getChannelsList().stream().map(channel -> channel.toBuilder()
-                .setPeerAlias(alias(aliases, channel.getChanId())).build()).toList();
-        return ListChannelsResponse.newBuilder().addAllChannels(named).build();
     }
 
     public static ForwardingHistoryResponse in(ForwardingHistoryResponse response, Map<ShortChannelId, String> closed,

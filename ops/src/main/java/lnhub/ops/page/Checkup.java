@@ -8,13 +8,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import lnhub.actors.api.Channel;
-import lnhub.actors.api.Htlc;
-import lnhub.actors.api.PendingChannel;
 import lnhub.actors.api.WalletBalance;
 import lnhub.actors.directory.NodeMember;
+import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.NodeInfo;
+import lnhub.actors.rpc.PendingChannel;
 import lnhub.actors.tower.TowerCalls;
+import lnhub.protocol.channel.Balances;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 
 /** Whether everything is well, and if not, what somebody should do about it. */
@@ -37,7 +37,7 @@ public final class Checkup {
      *
      * @param failures why it could not tell more
      */
-    public record Facts(Optional<NodeInfo> info, List<NodeMember> members, Optional<List<Channel>> channels,
+    public record Facts(Optional<NodeInfo> info, List<NodeMember> members, Optional<List<ChannelView>> channels,
             List<PendingChannel> pending, Optional<WalletBalance> wallet, List<String> failures,
             Optional<TowerCalls.Stats> towers) {
 
@@ -137,7 +137,7 @@ public final class Checkup {
         }
     }
 
-    private static void channels(List<Channel> channels, Facts facts, List<Finding> findings) {
+    private static void channels(List<ChannelView> channels, Facts facts, List<Finding> findings) {
         if (channels.isEmpty() && facts.pending().isEmpty()) {
             findings.add(new Finding(false, "No channel is open, so nothing is forwarded.",
                     "Open one with \"hub openchannel\"."));
@@ -150,11 +150,11 @@ public final class Checkup {
                     (most ? "See whether this machine reaches the network. " : "")
                             + "The hub connects again by itself."));
         }
-        List<Htlc> late = channels.stream().flatMap(channel -> channel.htlcs().stream())
+        List<Balances.InFlight> late = channels.stream().flatMap(channel -> channel.balances().htlcs().stream())
                 .filter(htlc -> !htlc.incoming() && htlc.cltvExpiry() <= facts.height() + SOON).toList();
         if (!late.isEmpty()) {
             findings.add(new Finding(false, "A peer has not answered for a payment, and has until block "
-                    + late.stream().mapToInt(Htlc::cltvExpiry).min().orElseThrow() + ".",
+                    + late.stream().mapToLong(Balances.InFlight::cltvExpiry).min().orElseThrow() + ".",
                     "Then the hub closes the channel by force, and takes back what is its own."));
         }
     }

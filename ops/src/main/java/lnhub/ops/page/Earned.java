@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.actors.api.Channel;
 import lnhub.actors.books.BookCalls;
+import lnhub.actors.rpc.ChannelView;
 import lnhub.persistence.tables.BookSums;
 import lnhub.protocol.books.Account;
 import lnhub.protocol.transactions.OutPoint;
@@ -30,11 +30,11 @@ public record Earned(BookCalls.Report report, Map<OutPoint, Account> accounts) {
         return new Earned(report, accounts);
     }
 
-    public Optional<Account> account(Channel channel) {
+    public Optional<Account> account(ChannelView channel) {
         return Optional.ofNullable(accounts.get(channel.channelPoint()));
     }
 
-    public BookSums.Figures of(Channel channel) {
+    public BookSums.Figures of(ChannelView channel) {
         return account(channel).map(report::of).orElse(BookSums.Figures.ZERO);
     }
 }

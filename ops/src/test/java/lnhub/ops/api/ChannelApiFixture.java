@@ -23,7 +23,7 @@ abstract class ChannelApiFixture extends HubFixture {
     @BeforeEach
     void serve(@TempDir Path folder) throws IOException {
         server = TestAccess.serve(Rpcs.of(
-                new ChannelService(hub.nodeQueries, hub.channelQueries, hub.pendingChannels, hub.closeCalls,
+                new ChannelService(hub.channelQueries, hub.closeCalls,
                         new AliasQueries(hub.services), new Feerates(hub.walletQueries), new OpenStreams()),
                 new BackupService(hub.backups, new OpenStreams())), folder);
         connection = TestAccess.channel(server.address(), ClientAccess.of(folder));

@@ -7,19 +7,54 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.actors.rpc.TestStates;
 import lnhub.ops.hubrpc.PendingClaim.WaitsFor;
+import lnhub.ops.lnrpc.Channel;
+import lnhub.ops.lnrpc.ChannelConstraints;
 import lnhub.ops.lnrpc.ClosedChannelsRequest;
+import lnhub.ops.lnrpc.HTLC;
+import lnhub.ops.lnrpc.ListChannelsRequest;
 import lnhub.ops.lnrpc.PendingChannelsRequest;
 import lnhub.ops.lnrpc.PendingChannelsResponse.Commitments;
 import lnhub.persistence.tables.ChannelClosings;
 import lnhub.protocol.channel.CurrentCommitments;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.channel.enforcement.Resolution;
 import org.junit.jupiter.api.Test;
 
 /** The lists of open, pending and closed channels. */
 class ChannelListsTest extends ChannelApiFixture {
+    private List<Channel> open() {
+        return lightning.listChannels(ListChannelsRequest.getDefaultInstance()).getChannelsList();
+    }
+
+    @Test
+    void eachSideIsBoundByWhatTheOtherAskedForButForItsDustLimit() {
+        hub.show(1, TestStates.normal(1));
+        hub.show(2, TestStates.awaitingReady(2));
+
+        assertThat(open().getFirst().getLocalConstraints()).isEqualTo(ChannelConstraints.newBuilder().setCsvDelay(720)
+                .setChanReserveSat(12_000).setDustLimitSat(354).setMaxPendingAmtMsat(900_000_000)
+                .setMinHtlcMsat(2_000).setMaxAcceptedHtlcs(483).build());
+        assertThat(open().getFirst().getRemoteConstraints()).isEqualTo(ChannelConstraints.newBuilder().setCsvDelay(144)
+                .setChanReserveSat(10_000).setDustLimitSat(546).setMaxPendingAmtMsat(900_000_000)
+                .setMinHtlcMsat(1_000).setMaxAcceptedHtlcs(30).build());
+        assertThat(lightning.pendingChannels(PendingChannelsRequest.getDefaultInstance()).getPendingOpenChannels(0)
+                .getChannel().getLocalChanReserveSat()).isEqualTo(12_000);
+    }
+
+    /** So an operator sees whose HTLCs fill a channel. */
+    @Test
+    void anHtlcNamesTheChannelThatItCameBy() {
+        hub.show(1, TestStates.normal(1));
+        hub.show(2, TestStates.withOutgoing(TestStates.normal(2), 30_000_000,
+                new Origin.Forwarded(TestStates.ref(1), 7)));
+
+        assertThat(open()).flatMap(Channel::getPendingHtlcsList).map(HTLC::getForwardingChannel)
+                .containsExactly(TestStates.id(1).value());
+    }
+
     @Test
     void aWaitingCloseHasItsThreeCommitments() {
         Live state = (Live) hub.show(1, TestStates.normal(1).apply(TestStates.offered(30_000_000, 700).getFirst())

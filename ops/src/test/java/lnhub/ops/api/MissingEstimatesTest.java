@@ -65,7 +65,7 @@ class MissingEstimatesTest {
         hub = new TestHub(folder);
         hub.view.feeRatesAreOld();
         server = TestAccess.serve(Rpcs.of(
-                new ChannelService(hub.nodeQueries, hub.channelQueries, hub.pendingChannels, hub.closeCalls,
+                new ChannelService(hub.channelQueries, hub.closeCalls,
                         new AliasQueries(hub.services), new Feerates(hub.walletQueries), new OpenStreams()),
                 new FundingService(hub.openings, hub.fundingCalls, hub.services.channels().acceptors(),
                         new Feerates(hub.walletQueries), new OpenStreams()),

@@ -70,7 +70,7 @@ class NetworkApiTest {
         server = TestAccess.serve(Rpcs.of(
                 new GraphService(hub.graphQueries, new OpenStreams()),
                 new PeerService(hub.peerCalls, hub.portrait, new OpenStreams()),
-                new ChannelService(hub.nodeQueries, hub.channelQueries, hub.pendingChannels, hub.closeCalls,
+                new ChannelService(hub.channelQueries, hub.closeCalls,
                         new AliasQueries(hub.services), new Feerates(hub.walletQueries), new OpenStreams()),
                 new NodeService(hub.nodeQueries, null, null, TestAccess.PROCESS, null)), folder);
         channel = TestAccess.channel(server.address(), ClientAccess.of(folder));

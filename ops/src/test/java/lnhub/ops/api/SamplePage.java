@@ -22,7 +22,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import lnhub.actors.api.Channel;
 import lnhub.actors.api.FeeRates;
 import lnhub.actors.api.Forward;
 import lnhub.actors.api.GraphEdge;
@@ -34,6 +33,7 @@ import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.books.BookCalls;
 import lnhub.actors.fees.FeeCalls;
+import lnhub.actors.rpc.ChannelView;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.page.SampleNode;
@@ -65,7 +65,7 @@ public final class SamplePage {
     private static final int CLOSED_CHANNELS = 3;
     private static final long FEE_MSAT = 1_100;
 
-    private final List<Channel> channels;
+    private final List<ChannelView> channels;
     private final String peerAlias;
     private final List<Updates<HtlcEvent>> subscribers = new CopyOnWriteArrayList<>();
 
@@ -101,7 +101,7 @@ public final class SamplePage {
         Policy ours = new Policy(80, 1, 990_000_000, 1_000, 100, new RoutingApi.InboundFee(0, 0), false, TIME);
         return new PageSources.Graph(ids -> ids.contains(SCID) ? Map.of(SCID, peerAlias) : Map.of(),
                 () -> IntStream.range(0, channels.size()).boxed().collect(Collectors.toMap(
-                        n -> channels.get(n).shortChannelId().orElseThrow(),
+                        n -> channels.get(n).funded().routingId().orElseThrow(),
                         n -> new FeeRates(520 + n, OptionalLong.of(2_000 - n), n % 7 == 6))),
                 funding -> completedFuture(new GraphEdge(SCID, Optional.of(funding), SampleNode.ID, PEER, 1_000_000,
                         Optional.of(ours), Optional.empty())));
@@ -145,10 +145,10 @@ public final class SamplePage {
         Map<Account, BookCalls.Name> names = new HashMap<>();
         for (int number = 0; number < channels.size() + CLOSED_CHANNELS; number++) {
             boolean closed = number >= channels.size();
-            Channel channel = SampleNode.channel(number);
+            ChannelView channel = SampleNode.channel(number);
             Account account = Account.of(new ChannelRef(Bytes32.fromHex("%064x".formatted(number + 1_000))));
             figures.put(account, new BookSums.Figures(totals(days, 1_000L * number), 1e9 * days));
-            names.put(account, new BookCalls.Name(new ChannelLabel(PEER, channel.shortChannelId(),
+            names.put(account, new BookCalls.Name(new ChannelLabel(PEER, channel.funded().routingId(),
                     channel.channelPoint(), channel.capacitySat()), closed ? "gone" : peerAlias, closed));
         }
         return completedFuture(new BookCalls.Report(first, last, figures, names, List.of()));

@@ -7,12 +7,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import lnhub.actors.api.PendingChannel;
-import lnhub.actors.api.PendingState;
 import lnhub.actors.api.WalletBalance;
 import lnhub.actors.directory.MemberLoad;
 import lnhub.actors.directory.NodeMember;
 import lnhub.actors.directory.NodeMember.State;
+import lnhub.actors.rpc.PendingChannel;
+import lnhub.actors.rpc.PendingChannel.Stage;
 import lnhub.actors.tower.TowerCalls;
 import lnhub.persistence.tables.TowerCounts;
 import lnhub.protocol.channel.enforcement.PendingClaim;
@@ -50,7 +50,7 @@ class CheckupTest {
     void aClaimThatWaitsForLowerFeesAsksForNoDeposit(boolean overBudget, int found) {
         PendingClaim claim = new PendingClaim(SampleNode.FUNDING, 6_000, 100, Optional.of(270), Optional.empty(),
                 overBudget);
-        PendingChannel closing = SampleNode.pending(PendingState.FORCE_CLOSING, List.of(claim));
+        PendingChannel closing = SampleNode.pending(Stage.FORCE_CLOSING, List.of(claim));
 
         assertThat(findings(true, member(State.UP, 0, 3), List.of(closing), RICH)).hasSize(found);
     }

@@ -1,31 +1,37 @@
 package lnhub.ops.page;
 
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import lnhub.actors.api.Channel;
-import lnhub.actors.api.Htlc;
-import lnhub.actors.api.Limits;
 import lnhub.actors.api.NodePortrait;
-import lnhub.actors.api.PendingChannel;
-import lnhub.actors.api.PendingState;
 import lnhub.actors.api.WalletBalance;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.directory.MemberLoad;
 import lnhub.actors.directory.NodeMember;
+import lnhub.actors.directory.ShownChannel;
+import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.NodeInfo;
+import lnhub.actors.rpc.PendingChannel;
+import lnhub.actors.rpc.PendingChannel.Stage;
+import lnhub.actors.rpc.TestStates;
 import lnhub.actors.services.NodeFacts;
 import lnhub.actors.tower.TowerCalls;
 import lnhub.persistence.tables.TowerCounts;
+import lnhub.protocol.channel.Balances;
+import lnhub.protocol.channel.ChannelState;
+import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.enforcement.OnChainBalances;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
-import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -57,8 +63,10 @@ public final class SampleNode {
             new PendingClaim(FUNDING, 6_000, 100, Optional.of(270), Optional.empty(), false),
             new PendingClaim(FUNDING, 7_000, 200, Optional.of(280), Optional.of(new PublishedClaim(FUNDING.txid(),
                     Bytes.EMPTY, List.of(FUNDING), List.of(), 900, 253, 199)), false));
+    private static final List<Event> OPENING = TestStates.normalEvents(1);
+    private static final ChannelParams PARAMS = ((Live) TestStates.normal(1, PEER)).funded().params();
     public static final List<PendingChannel> PENDING =
-            Stream.of(PendingState.values()).map(state -> pending(state, CLAIMS)).toList();
+            Stream.of(Stage.values()).map(state -> pending(state, CLAIMS)).toList();
 
     private SampleNode() {
     }
@@ -71,19 +79,26 @@ public final class SampleNode {
     }
 
     /** Number 0 is {@link #SCID}. Number 999 has a balance of eleven digits, and every fifth is offline. */
-    public static Channel channel(int number) {
-        Limits limits = new Limits(144, 10_000, 354, 1_000_000_000, 1, 483);
+    public static ChannelView channel(int number) {
         long moreMsat = number * (number == 999 ? 88_888_888_000L : 8_888_000L);
-        return new Channel(new OutPoint(FUNDING.txid(), FUNDING.index() + number),
-                Optional.of(ShortChannelId.of(SCID.blockHeight() + 877 * number, 1, 1)), PEER, number % 5 != 4, true,
-                true, 1_000_000 + 2 * moreMsat / 1000, 600_000_001 + moreMsat, 399_000_000 + moreMsat, 2_810,
-                CommitmentFormat.ANCHORS, 1_124, 2_500, 5_000, 6_000, 7,
-                List.of(new Htlc(false, 3, 999_999, HASH, 200, true, Optional.of(SCID))), limits, limits, 0,
-                Duration.ofSeconds(9), Duration.ofSeconds(8));
+        Live state = state(new OutPoint(FUNDING.txid(), FUNDING.index() + number), 1_000_000 + 2 * moreMsat / 1000,
+                ShortChannelId.of(SCID.blockHeight() + 877 * number, 1, 1));
+        return new ChannelView(new ShownChannel(PARAMS.ref(), state, number % 5 != 4, 1, 9_000_000_000L,
+                8_000_000_000L), new Balances(600_000_001 + moreMsat, 399_000_000 + moreMsat, 2_810, 660, 1_124, 2_500,
+                List.of(new Balances.InFlight(false, 3, 999_999, HASH, 200, true, Optional.empty())), 7, 5_000, 6_000,
+                0), Map.of());
     }
 
-    public static PendingChannel pending(PendingState state, List<PendingClaim> claims) {
-        return new PendingChannel(state, FUNDING, PEER, 50_000, 0, 0, 0, 0, true, true, CommitmentFormat.ANCHORS, 0, 0,
-                0, Optional.empty(), Optional.empty(), 2, 30_000, 0, 0, List.of(), claims, Optional.empty());
+    public static PendingChannel pending(Stage stage, List<PendingClaim> claims) {
+        Live state = state(FUNDING, 50_000, SCID);
+        return new PendingChannel(stage, state, Balances.of(state), new OnChainBalances(30_000, 0, 0, List.of()),
+                Optional.empty(), claims, Optional.empty());
+    }
+
+    private static Live state(OutPoint funding, long capacitySat, ShortChannelId id) {
+        return (Live) ChannelState.NEW.apply(new Event.Recorded(List.of(
+                new Event.FundingCreatedSent(PARAMS, new FundingOutput(funding, capacitySat, ID, PEER),
+                        new Event.Opened(capacitySat * 1000, 0, 2_500, PEER, 100), Bytes.fromHex("02")),
+                OPENING.get(1), new Event.FundingConfirmed(id), OPENING.getLast())));
     }
 }

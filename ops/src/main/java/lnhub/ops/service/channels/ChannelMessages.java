@@ -1,90 +1,97 @@
 package lnhub.ops.service.channels;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntUnaryOperator;
-import java.util.function.Predicate;
-import lnhub.actors.api.Channel;
-import lnhub.actors.api.ChannelEvent;
-import lnhub.actors.api.CloseChannel;
-import lnhub.actors.api.CloseUpdate;
-import lnhub.actors.api.Htlc;
-import lnhub.actors.api.Limits;
+import java.util.function.ToLongFunction;
+import lnhub.actors.directory.ClosingTransactions;
+import lnhub.actors.news.ChannelNews;
+import lnhub.actors.rpc.ChannelQueries.LiveChannels;
+import lnhub.actors.rpc.ChannelView;
+import lnhub.actors.rpc.PendingChannel;
+import lnhub.actors.rpc.PendingChannel.Stage;
 import lnhub.ops.api.Messages;
-import lnhub.ops.api.Requests;
 import lnhub.ops.hubrpc.ChannelBalanceMsat;
-import lnhub.ops.hubrpc.ChannelBalancesMsatResponse;
-import lnhub.ops.lnrpc.ChannelCloseUpdate;
+import lnhub.ops.lnrpc.Amount;
+import lnhub.ops.lnrpc.Channel;
+import lnhub.ops.lnrpc.ChannelBalanceResponse;
 import lnhub.ops.lnrpc.ChannelConstraints;
 import lnhub.ops.lnrpc.ChannelEventUpdate;
 import lnhub.ops.lnrpc.ChannelEventUpdate.UpdateType;
-import lnhub.ops.lnrpc.CloseChannelRequest;
-import lnhub.ops.lnrpc.CloseStatusUpdate;
 import lnhub.ops.lnrpc.CommitmentType;
 import lnhub.ops.lnrpc.HTLC;
-import lnhub.ops.lnrpc.InstantUpdate;
-import lnhub.ops.lnrpc.ListChannelsRequest;
+import lnhub.ops.lnrpc.Initiator;
 import lnhub.ops.lnrpc.ListChannelsResponse;
+import lnhub.ops.lnrpc.PendingSplice;
 import lnhub.ops.lnrpc.PendingUpdate;
-import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.channel.Balances;
+import lnhub.protocol.channel.Funded;
+import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.Funding;
+import lnhub.protocol.channel.commitment.SideParams;
+import lnhub.protocol.channel.limits.Reserves;
 import lnhub.protocol.tower.RevokedState;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 
-/** Open channels, and the progress of opening and closing, in lnd's messages. */
+/** Open channels, their balances and their events in lnd's messages. */
 public final class ChannelMessages {
     private ChannelMessages() {
     }
 
-    public static Predicate<Channel> filter(ListChannelsRequest request) {
-        if (request.getActiveOnly() && request.getInactiveOnly()
-                || request.getPublicOnly() && request.getPrivateOnly()) {
-            throw Requests.invalid("active_only and inactive_only, public_only and private_only exclude each other");
-        }
-        Optional<PublicKey> peer = request.getPeer().isEmpty()
-                ? Optional.empty() : Optional.of(Requests.publicKey("peer", request.getPeer()));
-        return channel -> (!request.getActiveOnly() || channel.active())
-                && (!request.getInactiveOnly() || !channel.active())
-                && (!request.getPublicOnly() || channel.announced())
-                && (!request.getPrivateOnly() || !channel.announced())
-                && peer.map(channel.remoteNodeId()::equals).orElse(true);
-    }
-
-    static ListChannelsResponse list(List<Channel> channels, Predicate<Channel> filter) {
+    static ListChannelsResponse list(List<ChannelView> channels, Map<Bytes32, String> memos,
+            Map<ShortChannelId, String> peerAliases) {
         var response = ListChannelsResponse.newBuilder();
-        channels.stream().filter(filter).map(ChannelMessages::channel).forEach(response::addChannels);
+        channels.forEach(channel -> response.addChannels(channel(channel)
+                .setMemo(memos.getOrDefault(openingTxid(channel.funded()), ""))
+                .setPeerAlias(channel.funded().routingId().map(peerAliases::get).orElse(""))));
         return response.build();
     }
 
-    public static lnhub.ops.lnrpc.Channel channel(Channel channel) {
-        return lnhub.ops.lnrpc.Channel.newBuilder()
-                .setActive(channel.active()).setRemotePubkey(channel.remoteNodeId().toHex())
-                .setChannelPoint(Messages.outPoint(channel.channelPoint())).setChanId(chanId(channel.shortChannelId()))
+    /** The memo is stored with the opening, whose output a splice may have replaced. */
+    static Bytes32 openingTxid(Funded funded) {
+        return funded.splices().former().isEmpty() ? funded.funding().txid()
+                : funded.splices().former().getFirst().outPoint().txid();
+    }
+
+    private static Channel.Builder channel(ChannelView channel) {
+        Funded funded = channel.funded();
+        ChannelParams params = funded.params();
+        Balances balances = channel.balances();
+        ChannelConstraints local =
+                constraints(params.local(), params.remote(), Reserves.localSat(funded.commitments()));
+        ChannelConstraints remote =
+                constraints(params.remote(), params.local(), Reserves.enforcedSat(funded.commitments()));
+        return Channel.newBuilder()
+                .setActive(channel.active()).setRemotePubkey(params.remoteNodeId().toHex())
+                .setChannelPoint(Messages.outPoint(channel.channelPoint())).setChanId(chanId(funded.routingId()))
                 .setCapacity(channel.capacitySat())
-                .setLocalBalance(netLocalMsat(channel) / 1000).setRemoteBalance(netRemoteMsat(channel) / 1000)
-                .setCommitFee(channel.commitFeeSat()).setCommitWeight(channel.commitWeight())
-                .setFeePerKw(channel.feeratePerKw()).setUnsettledBalance(unsettledMsat(channel) / 1000)
-                .setTotalSatoshisSent(channel.sentMsat() / 1000)
-                .setTotalSatoshisReceived(channel.receivedMsat() / 1000)
-                .setNumUpdates(channel.commitmentNumber())
-                .addAllPendingHtlcs(channel.htlcs().stream().map(ChannelMessages::htlc).toList())
-                .setCsvDelay(channel.local().csvDelay()).setPrivate(!channel.announced())
-                .setInitiator(channel.initiator()).setChanStatusFlags("ChanStatusDefault")
-                .setLocalChanReserveSat(channel.local().reserveSat())
-                .setRemoteChanReserveSat(channel.remote().reserveSat())
-                .setStaticRemoteKey(channel.format() instanceof CommitmentFormat.StaticRemoteKey)
-                .setCommitmentType(commitmentType(channel.format()))
-                .setLifetime(channel.lifetime().toSeconds()).setUptime(channel.uptime().toSeconds())
-                .setPushAmountSat(channel.pushedMsat() / 1000)
-                .setLocalConstraints(constraints(channel.local())).setRemoteConstraints(constraints(channel.remote()))
-                .addAllAliasScids(channel.aliases().ours().stream().map(ShortChannelId::value).toList())
-                .setPeerScidAlias(chanId(channel.aliases().peers())).setZeroConf(channel.aliases().zeroConf())
-                .setZeroConfConfirmedScid(chanId(channel.aliases().confirmed()))
-                .setWatchtowerEligible(RevokedState.isTaken(channel.format()))
-                .addAllPendingSplices(SpliceService.pending(channel))
+                .setLocalBalance(channel.netLocalMsat() / 1000).setRemoteBalance(channel.netRemoteMsat() / 1000)
+                .setCommitFee(balances.commitFeeSat()).setCommitWeight(balances.commitWeight())
+                .setFeePerKw(balances.feeratePerKw())
+                .setUnsettledBalance((unsettledMsat(channel, true) + unsettledMsat(channel, false)) / 1000)
+                .setTotalSatoshisSent(balances.sentMsat() / 1000)
+                .setTotalSatoshisReceived(balances.receivedMsat() / 1000)
+                .setNumUpdates(balances.commitmentNumber())
+                .addAllPendingHtlcs(balances.htlcs().stream().map(htlc -> htlc(htlc, channel)).toList())
+                .setCsvDelay(local.getCsvDelay()).setPrivate(!params.announced())
+                .setInitiator(params.funder()).setChanStatusFlags("ChanStatusDefault")
+                .setLocalChanReserveSat(local.getChanReserveSat()).setRemoteChanReserveSat(remote.getChanReserveSat())
+                .setStaticRemoteKey(params.format() instanceof CommitmentFormat.StaticRemoteKey)
+                .setCommitmentType(commitmentType(params.format()))
+                .setLifetime(channel.shown().seenFor().toSeconds())
+                .setUptime(channel.shown().connectedFor().toSeconds())
+                .setPushAmountSat(balances.pushedMsat() / 1000)
+                .setLocalConstraints(local).setRemoteConstraints(remote)
+                .addAllAliasScids(params.usesAlias() ? List.of(params.alias().value()) : List.of())
+                .setPeerScidAlias(chanId(funded.remoteAlias())).setZeroConf(params.zeroConf())
+                .setZeroConfConfirmedScid(params.zeroConf() ? chanId(funded.shortChannelId()) : 0)
+                .setWatchtowerEligible(RevokedState.isTaken(params.format()))
+                .addAllPendingSplices(pendingSplices(channel))
                 .addAllFormerChannelPoints(
-                        channel.splices().former().stream().map(old -> Messages.outPoint(old.outPoint())).toList())
-                .build();
+                        funded.splices().former().stream().map(old -> Messages.outPoint(old.outPoint())).toList());
     }
 
     public static CommitmentType commitmentType(CommitmentFormat format) {
@@ -95,105 +102,106 @@ public final class ChannelMessages {
         };
     }
 
-    /** lnd shows balances as the commitment pays them: the opener's without the fee and the anchors. */
-    public static long netLocalMsat(Channel channel) {
-        return Math.max(0, channel.localMsat() - (channel.initiator() ? costsMsat(channel) : 0));
-    }
-
-    public static long netRemoteMsat(Channel channel) {
-        return Math.max(0, channel.remoteMsat() - (channel.initiator() ? 0 : costsMsat(channel)));
-    }
-
-    private static long costsMsat(Channel channel) {
-        return (channel.commitFeeSat() + channel.format().anchorsSat()) * 1000;
-    }
-
-    static long unsettledMsat(Channel channel) {
-        return channel.htlcs().stream().mapToLong(Htlc::amountMsat).sum();
-    }
-
-    static long unsettledMsat(Channel channel, boolean incoming) {
-        return channel.htlcs().stream().filter(htlc -> htlc.incoming() == incoming).mapToLong(Htlc::amountMsat).sum();
-    }
-
     public static long chanId(Optional<ShortChannelId> shortChannelId) {
         return shortChannelId.map(ShortChannelId::value).orElse(0L);
     }
 
-    private static HTLC htlc(Htlc htlc) {
+    static Initiator initiator(boolean local) {
+        return local ? Initiator.INITIATOR_LOCAL : Initiator.INITIATOR_REMOTE;
+    }
+
+    private static long unsettledMsat(ChannelView channel, boolean incoming) {
+        return channel.balances().htlcs().stream().filter(htlc -> htlc.incoming() == incoming)
+                .mapToLong(Balances.InFlight::amountMsat).sum();
+    }
+
+    private static HTLC htlc(Balances.InFlight htlc, ChannelView channel) {
         return HTLC.newBuilder().setIncoming(htlc.incoming()).setAmount(htlc.amountMsat() / 1000)
-                .setHashLock(Messages.bytes(htlc.paymentHash())).setExpirationHeight(htlc.cltvExpiry())
-                .setHtlcIndex(htlc.id()).setForwardingChannel(chanId(htlc.forwardingChannel()))
+                .setHashLock(Messages.bytes(htlc.paymentHash())).setExpirationHeight((int) htlc.cltvExpiry())
+                .setHtlcIndex(htlc.id()).setForwardingChannel(chanId(htlc.other().map(channel.routingIds()::get)))
                 .setLockedIn(htlc.lockedIn()).build();
     }
 
-    private static ChannelConstraints constraints(Limits limits) {
-        return ChannelConstraints.newBuilder().setCsvDelay(limits.csvDelay()).setChanReserveSat(limits.reserveSat())
-                .setDustLimitSat(limits.dustLimitSat()).setMaxPendingAmtMsat(limits.maxInFlightMsat())
-                .setMinHtlcMsat(limits.minHtlcMsat()).setMaxAcceptedHtlcs(limits.maxAcceptedHtlcs()).build();
+    /** What binds one side is what the other has asked for, but for the dust limit, which shapes its own commitment. */
+    private static ChannelConstraints constraints(SideParams own, SideParams other, long reserveSat) {
+        return ChannelConstraints.newBuilder().setCsvDelay(other.toSelfDelay()).setChanReserveSat(reserveSat)
+                .setDustLimitSat(own.dustLimitSat()).setMinHtlcMsat(other.htlcMinimumMsat())
+                .setMaxPendingAmtMsat(
+                        other.maxHtlcValueInFlightMsat() < 0 ? Long.MAX_VALUE : other.maxHtlcValueInFlightMsat())
+                .setMaxAcceptedHtlcs(other.maxAcceptedHtlcs()).build();
     }
 
-    static ChannelBalancesMsatResponse exactBalances(List<Channel> channels) {
-        var response = ChannelBalancesMsatResponse.newBuilder();
-        for (Channel channel : channels) {
-            response.addChannels(ChannelBalanceMsat.newBuilder()
-                    .setChannelPoint(Messages.outPoint(channel.channelPoint()))
-                    .setChanId(chanId(channel.shortChannelId())).setRemotePubkey(channel.remoteNodeId().toHex())
-                    .setCapacityMsat(channel.capacitySat() * 1000).setLocalMsat(channel.localMsat())
-                    .setRemoteMsat(channel.remoteMsat()).setIncomingHtlcsMsat(unsettledMsat(channel, true))
-                    .setOutgoingHtlcsMsat(unsettledMsat(channel, false)).setHtlcs(channel.htlcs().size())
-                    .setInitiator(channel.initiator()).setCommitFeeSat(channel.commitFeeSat())
-                    .setAnchorsSat(channel.format().anchorsSat()));
-        }
-        return response.build();
+    static List<PendingSplice> pendingSplices(ChannelView channel) {
+        Funding.Spliced now = channel.funded().funding().splicedSat();
+        return channel.spliceCandidates().stream().map(candidate -> PendingSplice.newBuilder()
+                .setRemoteNodePub(channel.params().remoteNodeId().toHex())
+                .setChannelPoint(Messages.outPoint(channel.channelPoint()))
+                .setNewChannelPoint(Messages.outPoint(candidate.funding().outPoint()))
+                .setNewCapacity(candidate.funding().capacitySat())
+                .setLocalContributionSat(candidate.funding().splicedSat().localSat() - now.localSat())
+                .setRemoteContributionSat(candidate.funding().splicedSat().remoteSat() - now.remoteSat())
+                .setFeeSat(candidate.feeSat()).setFeePerKw(candidate.feeratePerKw())
+                .setInitiator(initiator(candidate.initiator()))
+                .setConfirmationHeight(channel.funded().splices().unlocked()
+                        .filter(splice -> splice.isConfirmed(candidate.txid()))
+                        .map(splice -> splice.confirmed().orElseThrow().height()).orElse(0)).build()).toList();
     }
 
-    static CloseStatusUpdate closing(CloseUpdate update) {
-        return switch (update) {
-            case CloseUpdate.Begun begun -> CloseStatusUpdate.newBuilder()
-                    .setCloseInstant(InstantUpdate.newBuilder().setNumPendingHtlcs(begun.pendingHtlcs())).build();
-            case CloseUpdate.Pending pending -> CloseStatusUpdate.newBuilder()
-                    .setClosePending(PendingUpdate.newBuilder().setTxid(Messages.bytes(pending.closingTxid()))).build();
-            case CloseUpdate.Closed closed -> CloseStatusUpdate.newBuilder()
-                    .setChanClose(ChannelCloseUpdate.newBuilder().setClosingTxid(Messages.bytes(closed.closingTxid()))
-                            .setSuccess(true)).build();
-        };
+    static ChannelBalanceResponse balance(LiveChannels channels) {
+        List<ChannelView> open = channels.open();
+        List<Balances> opening = channels.pending().stream().filter(channel -> channel.stage() == Stage.OPENING)
+                .map(PendingChannel::balances).toList();
+        Amount local = sum(open, ChannelView::netLocalMsat);
+        Amount pendingLocal = sum(opening, Balances::localMsat);
+        return ChannelBalanceResponse.newBuilder()
+                .setBalance(local.getSat()).setPendingOpenBalance(pendingLocal.getSat())
+                .setLocalBalance(local).setRemoteBalance(sum(open, ChannelView::netRemoteMsat))
+                .setUnsettledLocalBalance(sum(open, channel -> unsettledMsat(channel, true)))
+                .setUnsettledRemoteBalance(sum(open, channel -> unsettledMsat(channel, false)))
+                .setPendingOpenLocalBalance(pendingLocal)
+                .setPendingOpenRemoteBalance(sum(opening, Balances::remoteMsat)).build();
     }
 
-    static ChannelEventUpdate event(ChannelEvent event) {
+    private static <T> Amount sum(List<T> channels, ToLongFunction<T> msat) {
+        long sum = channels.stream().mapToLong(msat).sum();
+        return Amount.newBuilder().setSat(sum / 1000).setMsat(sum).build();
+    }
+
+    static ChannelBalanceMsat exactBalance(ChannelView channel) {
+        Balances balances = channel.balances();
+        return ChannelBalanceMsat.newBuilder().setChannelPoint(Messages.outPoint(channel.channelPoint()))
+                .setChanId(chanId(channel.funded().routingId()))
+                .setRemotePubkey(channel.params().remoteNodeId().toHex())
+                .setCapacityMsat(channel.capacitySat() * 1000).setLocalMsat(balances.localMsat())
+                .setRemoteMsat(balances.remoteMsat()).setIncomingHtlcsMsat(unsettledMsat(channel, true))
+                .setOutgoingHtlcsMsat(unsettledMsat(channel, false)).setHtlcs(balances.htlcs().size())
+                .setInitiator(channel.params().funder()).setCommitFeeSat(balances.commitFeeSat())
+                .setAnchorsSat(balances.anchorsSat()).build();
+    }
+
+    /** Empty for a candidate of a splice, for which lnd has no event. */
+    static Optional<ChannelEventUpdate> event(ChannelNews event, Bytes32 chainHash) {
         var message = ChannelEventUpdate.newBuilder();
-        return switch (event) {
-            case ChannelEvent.Pending pending -> message.setType(UpdateType.PENDING_OPEN_CHANNEL)
-                    .setPendingOpenChannel(PendingUpdate.newBuilder().setTxid(Messages.bytes(pending.funding().txid()))
-                            .setOutputIndex(pending.funding().index())).build();
-            case ChannelEvent.Opened opened -> message.setType(UpdateType.OPEN_CHANNEL)
-                    .setOpenChannel(ChannelMessages.channel(opened.channel())).build();
-            case ChannelEvent.Active now when now.active() -> message.setType(UpdateType.ACTIVE_CHANNEL)
-                    .setActiveChannel(Messages.channelPoint(now.funding())).build();
-            case ChannelEvent.Active now -> message.setType(UpdateType.INACTIVE_CHANNEL)
-                    .setInactiveChannel(Messages.channelPoint(now.funding())).build();
-            case ChannelEvent.Closed closed -> message.setType(UpdateType.CLOSED_CHANNEL)
-                    .setClosedChannel(PendingMessages.summary(closed.channel())).build();
-            case ChannelEvent.Resolved over when over.funded() -> message.setType(UpdateType.FULLY_RESOLVED_CHANNEL)
-                    .setFullyResolvedChannel(Messages.channelPoint(over.funding())).build();
-            case ChannelEvent.Resolved never -> message.setType(UpdateType.CHANNEL_FUNDING_TIMEOUT)
-                    .setChannelFundingTimeout(Messages.channelPoint(never.funding())).build();
-        };
-    }
-
-    /** bos allows a hundred times what it offers: so much is no limit. */
-    private static final long MAX_PER_VBYTE = 100_000;
-
-    /** @param feeWithin the chain's estimate for a number of blocks */
-    static CloseChannel close(CloseChannelRequest request, IntUnaryOperator feeWithin) {
-        Requests.refuse(request);
-        if (request.getForce() && !request.getDeliveryAddress().isEmpty()) {
-            throw Requests.invalid("delivery_address and force exclude each other: a commitment transaction pays to"
-                    + " the node's wallet");
+        switch (event) {
+            case ChannelNews.Pending(OutPoint funding) -> message.setType(UpdateType.PENDING_OPEN_CHANNEL)
+                    .setPendingOpenChannel(PendingUpdate.newBuilder().setTxid(Messages.bytes(funding.txid()))
+                            .setOutputIndex(funding.index()));
+            case ChannelNews.Opened opened -> message.setType(UpdateType.OPEN_CHANNEL)
+                    .setOpenChannel(channel(ChannelView.of(opened.channel(), Map.of())));
+            case ChannelNews.Active now when now.active() -> message.setType(UpdateType.ACTIVE_CHANNEL)
+                    .setActiveChannel(Messages.channelPoint(now.funding()));
+            case ChannelNews.Active now -> message.setType(UpdateType.INACTIVE_CHANNEL)
+                    .setInactiveChannel(Messages.channelPoint(now.funding()));
+            case ChannelNews.Closed closed -> message.setType(UpdateType.CLOSED_CHANNEL).setClosedChannel(
+                    CloseMessages.summary(ClosingTransactions.confirmed(closed.channel()), chainHash));
+            case ChannelNews.Resolved over when over.funded() -> message.setType(UpdateType.FULLY_RESOLVED_CHANNEL)
+                    .setFullyResolvedChannel(Messages.channelPoint(over.funding()));
+            case ChannelNews.Resolved never -> message.setType(UpdateType.CHANNEL_FUNDING_TIMEOUT)
+                    .setChannelFundingTimeout(Messages.channelPoint(never.funding()));
+            case ChannelNews.Splicing _ -> {
+                return Optional.empty();
+            }
         }
-        return new CloseChannel(Requests.outPoint(request.getChannelPoint()), request.getForce(),
-                Requests.feeratePerKw(request.getSatPerVbyte(), request.getSatPerByte(), request.getTargetConf(),
-                        feeWithin), Requests.optional(request.getDeliveryAddress()),
-                Requests.feeratePerKw(Math.min(request.getMaxFeePerVbyte(), MAX_PER_VBYTE), 0), request.getNoWait());
+        return Optional.of(message.build());
     }
 }

@@ -1,21 +1,25 @@
 package lnhub.ops.service.channels;
 
 import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import lnhub.actors.api.ChannelEvent;
-import lnhub.actors.api.CloseUpdate;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lnhub.actors.api.Refused;
+import lnhub.actors.funding.CloseChannel;
+import lnhub.actors.funding.CloseUpdate;
+import lnhub.actors.news.ChannelNews;
 import lnhub.actors.rpc.AliasQueries;
 import lnhub.actors.rpc.ChannelQueries;
+import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.CloseCalls;
-import lnhub.actors.rpc.NodeQueries;
-import lnhub.actors.rpc.PendingChannelQueries;
 import lnhub.ops.api.Answers;
 import lnhub.ops.api.Feerates;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.OpenStreams;
-import lnhub.ops.api.PeerAliases;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
@@ -40,23 +44,26 @@ import lnhub.ops.lnrpc.ListChannelsRequest;
 import lnhub.ops.lnrpc.ListChannelsResponse;
 import lnhub.ops.lnrpc.PendingChannelsRequest;
 import lnhub.ops.lnrpc.PendingChannelsResponse;
+import lnhub.protocol.channel.Funded;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ShortChannelId;
 
-/** Lists and closes channels. */
+/** Lists, closes and abandons channels. */
 public final class ChannelService implements RpcService {
-    private final NodeQueries node;
+    /** bos allows a hundred times what it offers: that much is no limit. */
+    private static final long MAX_SAT_PER_VBYTE = 100_000;
+
     private final ChannelQueries channels;
-    private final PendingChannelQueries pendingChannels;
     private final CloseCalls closings;
     private final AliasQueries aliases;
     private final Feerates feerates;
     private final OpenStreams streams;
 
-    public ChannelService(NodeQueries node, ChannelQueries channels, PendingChannelQueries pendingChannels,
-            CloseCalls closings, AliasQueries aliases, Feerates feerates, OpenStreams streams) {
-        this.node = node;
+    public ChannelService(ChannelQueries channels, CloseCalls closings, AliasQueries aliases, Feerates feerates,
+            OpenStreams streams) {
         this.channels = channels;
-        this.pendingChannels = pendingChannels;
         this.closings = closings;
         this.aliases = aliases;
         this.feerates = feerates;
@@ -65,86 +72,115 @@ public final class ChannelService implements RpcService {
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(LightningGrpc.getListChannelsMethod(), this::listChannels);
-        rpcs.streaming(LightningGrpc.getPendingChannelsMethod(), this::pendingChannels);
-        rpcs.streaming(LightningGrpc.getClosedChannelsMethod(), this::closedChannels);
-        rpcs.streaming(LightningGrpc.getChannelBalanceMethod(), this::channelBalance);
-        rpcs.streaming(LightningGrpc.getCloseChannelMethod(), this::closeChannel);
-        rpcs.streaming(HubGrpc.getChannelBalancesMsatMethod(), this::channelBalancesMsat);
-        rpcs.streaming(HubGrpc.getCloseTrustingImportMethod(), this::closeTrustingImport);
-        rpcs.streaming(LightningGrpc.getAbandonChannelMethod(), this::abandonChannel);
-        rpcs.streaming(LightningGrpc.getListAliasesMethod(), this::listAliases);
+        rpcs.unary(LightningGrpc.getListChannelsMethod(), this::listChannels);
+        rpcs.unary(LightningGrpc.getPendingChannelsMethod(), this::pendingChannels);
+        rpcs.unary(LightningGrpc.getClosedChannelsMethod(), this::closedChannels);
+        rpcs.unary(LightningGrpc.getChannelBalanceMethod(), this::channelBalance);
+        rpcs.unary(HubGrpc.getChannelBalancesMsatMethod(), this::channelBalancesMsat);
+        rpcs.immediate(LightningGrpc.getListAliasesMethod(), this::listAliases);
         rpcs.streaming(LightningGrpc.getSubscribeChannelEventsMethod(), this::subscribeChannelEvents);
+        rpcs.streaming(LightningGrpc.getCloseChannelMethod(), this::closeChannel);
+        rpcs.streaming(HubGrpc.getCloseTrustingImportMethod(), this::closeTrustingImport);
+        rpcs.unary(LightningGrpc.getAbandonChannelMethod(), this::abandonChannel);
     }
 
-    private void listChannels(ListChannelsRequest request, StreamObserver<ListChannelsResponse> caller) {
-        Answers.one(caller, () -> {
-            var filter = ChannelMessages.filter(request);
-            return channels.open().thenApply(channels -> ChannelMessages.list(channels, filter))
-                    .thenCompose(response -> ChannelMemos.in(response, channels));
-        }, response -> request.getPeerAliasLookup() ? PeerAliases.in(response, aliases) : response);
+    private CompletionStage<ListChannelsResponse> listChannels(ListChannelsRequest request) {
+        Predicate<ChannelView> wanted = filter(request);
+        return channels.open().thenApply(all -> all.stream().filter(wanted).toList()).thenCompose(listed ->
+                memos(listed.stream().map(ChannelView::funded)).thenApply(memos -> ChannelMessages.list(listed, memos,
+                        request.getPeerAliasLookup() ? peerAliases(listed) : Map.of())));
     }
 
-    private void pendingChannels(PendingChannelsRequest request, StreamObserver<PendingChannelsResponse> caller) {
-        Answers.one(caller, () -> node.info().thenCombine(pendingChannels.pending(),
-                (info, pending) -> PendingMessages.pending(pending, info.blockHeight(), request.getIncludeRawTx()))
-                .thenCombine(channels.open(), (response, open) -> response.toBuilder().addAllPendingSplices(
-                        open.stream().flatMap(channel -> SpliceService.pending(channel).stream()).toList()).build())
-                .thenCompose(response -> ChannelMemos.in(response, channels)), response -> response);
+    private static Predicate<ChannelView> filter(ListChannelsRequest request) {
+        if (request.getActiveOnly() && request.getInactiveOnly()
+                || request.getPublicOnly() && request.getPrivateOnly()) {
+            throw Requests.invalid("active_only and inactive_only, public_only and private_only exclude each other");
+        }
+        Optional<PublicKey> peer = request.getPeer().isEmpty()
+                ? Optional.empty() : Optional.of(Requests.publicKey("peer", request.getPeer()));
+        return channel -> !(channel.active() ? request.getInactiveOnly() : request.getActiveOnly())
+                && !(channel.params().announced() ? request.getPrivateOnly() : request.getPublicOnly())
+                && peer.map(channel.params().remoteNodeId()::equals).orElse(true);
     }
 
-    private void closedChannels(ClosedChannelsRequest request, StreamObserver<ClosedChannelsResponse> caller) {
-        Answers.one(caller, pendingChannels::closed, channels -> PendingMessages.closed(channels, request));
+    private Map<ShortChannelId, String> peerAliases(List<ChannelView> listed) {
+        return aliases.peerAliases(listed.stream().flatMap(channel -> channel.funded().routingId().stream())
+                .collect(Collectors.toSet()));
     }
 
-    private void channelBalance(ChannelBalanceRequest request, StreamObserver<ChannelBalanceResponse> caller) {
-        Answers.one(caller, () -> channels.open().thenCombine(pendingChannels.pending(), PendingMessages::balance),
-                response -> response);
+    /** Channels are listed without them while the database is away. */
+    private CompletionStage<Map<Bytes32, String>> memos(Stream<Funded> listed) {
+        return channels.memos(listed.filter(funded -> funded.params().funder()).map(ChannelMessages::openingTxid)
+                .toList()).exceptionally(_ -> Map.of());
     }
 
-    private void closeChannel(CloseChannelRequest request, StreamObserver<CloseStatusUpdate> caller) {
-        Answers.<CloseUpdate, CloseStatusUpdate>many(caller,
-                updates -> closings.close(ChannelMessages.close(request, feerates::known), updates),
-                update -> Optional.of(ChannelMessages.closing(update)));
+    private CompletionStage<PendingChannelsResponse> pendingChannels(PendingChannelsRequest request) {
+        return channels.live().thenCompose(live ->
+                memos(live.pending().stream().map(channel -> channel.state().funded())).thenApply(memos ->
+                        new PendingMessages(memos, channels.blockHeight()).list(live, request.getIncludeRawTx())));
     }
 
-    private void channelBalancesMsat(ChannelBalancesMsatRequest request,
-            StreamObserver<ChannelBalancesMsatResponse> caller) {
-        Answers.one(caller, channels::open, ChannelMessages::exactBalances);
+    private CompletionStage<ClosedChannelsResponse> closedChannels(ClosedChannelsRequest request) {
+        return channels.closed().thenApply(closed -> CloseMessages.list(closed, request, channels.chainHash()));
     }
 
-    private void closeTrustingImport(CloseChannelRequest request, StreamObserver<CloseStatusUpdate> caller) {
-        Answers.<CloseUpdate, CloseStatusUpdate>many(caller, updates -> closings.close(
-                ChannelMessages.close(request, feerates::known).trustingImport(), updates),
-                update -> Optional.of(ChannelMessages.closing(update)));
+    private CompletionStage<ChannelBalanceResponse> channelBalance(ChannelBalanceRequest request) {
+        return channels.live().thenApply(ChannelMessages::balance);
     }
 
-    /** lnd gives up any channel for who knows what he does. Here there is nothing to lose in one that can be. */
-    private void abandonChannel(AbandonChannelRequest request, StreamObserver<AbandonChannelResponse> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request);
-            OutPoint funding = Requests.outPoint(request.getChannelPoint());
-            if (!request.getIKnowWhatIAmDoing()) {
-                throw new Refused(Refused.Code.FAILED_PRECONDITION, request.getPendingFundingShimOnly()
-                        ? "channel " + Messages.outPoint(funding) + " is not externally funded or not pending"
-                        : "AbandonChannel RPC call only available in dev builds, or with i_know_what_i_am_doing");
-            }
-            return closings.abandon(funding).thenApply(done -> funding);
-        }, funding -> AbandonChannelResponse.newBuilder()
-                .setStatus("channel " + Messages.outPoint(funding) + " abandoned").build());
+    private CompletionStage<ChannelBalancesMsatResponse> channelBalancesMsat(ChannelBalancesMsatRequest request) {
+        return channels.open().thenApply(open -> ChannelBalancesMsatResponse.newBuilder()
+                .addAllChannels(open.stream().map(ChannelMessages::exactBalance).toList()).build());
     }
 
-    private void listAliases(ListAliasesRequest request, StreamObserver<ListAliasesResponse> caller) {
-        Answers.one(caller, () -> CompletableFuture.completedStage(channels.aliases()), aliases -> {
-            var all = ListAliasesResponse.newBuilder();
-            aliases.forEach(named -> all.addAliasMaps(AliasMap.newBuilder().setBaseScid(named.channel().value())
-                    .addAliases(named.alias().value())));
-            return all.build();
-        });
+    private ListAliasesResponse listAliases(ListAliasesRequest request) {
+        return ListAliasesResponse.newBuilder().addAllAliasMaps(channels.aliased().stream().map(channel ->
+                AliasMap.newBuilder().setBaseScid(channel.shortChannelId().value())
+                        .addAliases(channel.params().alias().value()).build()).toList()).build();
     }
 
     private void subscribeChannelEvents(ChannelEventSubscription request, StreamObserver<ChannelEventUpdate> caller) {
-        streams.<ChannelEvent, ChannelEventUpdate>open(caller, channels::events,
-                event -> Optional.of(ChannelMessages.event(event)));
+        streams.<ChannelNews, ChannelEventUpdate>open(caller, channels::events,
+                event -> ChannelMessages.event(event, channels.chainHash()));
+    }
+
+    private void closeChannel(CloseChannelRequest request, StreamObserver<CloseStatusUpdate> caller) {
+        close(request, false, caller);
+    }
+
+    private void closeTrustingImport(CloseChannelRequest request, StreamObserver<CloseStatusUpdate> caller) {
+        close(request, true, caller);
+    }
+
+    private void close(CloseChannelRequest request, boolean trustImport, StreamObserver<CloseStatusUpdate> caller) {
+        Answers.<CloseUpdate, CloseStatusUpdate>many(caller,
+                updates -> closings.close(command(request, trustImport), updates),
+                update -> Optional.of(CloseMessages.update(update)));
+    }
+
+    private CloseChannel command(CloseChannelRequest request, boolean trustImport) {
+        Requests.refuse(request);
+        if (request.getForce() && !request.getDeliveryAddress().isEmpty()) {
+            throw Requests.invalid("delivery_address and force exclude each other: a commitment transaction pays to"
+                    + " the node's wallet");
+        }
+        return new CloseChannel(Requests.outPoint(request.getChannelPoint()), request.getForce(),
+                Requests.feeratePerKw(request.getSatPerVbyte(), request.getSatPerByte(), request.getTargetConf(),
+                        feerates::known), Requests.optional(request.getDeliveryAddress()),
+                Requests.feeratePerKw(Math.min(request.getMaxFeePerVbyte(), MAX_SAT_PER_VBYTE), 0),
+                request.getNoWait(), trustImport);
+    }
+
+    /** With i_know_what_i_am_doing lnd abandons any channel. The hub abandons only one with nothing to lose. */
+    private CompletionStage<AbandonChannelResponse> abandonChannel(AbandonChannelRequest request) {
+        Requests.refuse(request);
+        OutPoint funding = Requests.outPoint(request.getChannelPoint());
+        if (!request.getIKnowWhatIAmDoing()) {
+            throw new Refused(Refused.Code.FAILED_PRECONDITION, request.getPendingFundingShimOnly()
+                    ? "channel " + Messages.outPoint(funding) + " is not externally funded or not pending"
+                    : "AbandonChannel RPC call only available in dev builds, or with i_know_what_i_am_doing");
+        }
+        return closings.abandon(funding).thenApply(_ -> AbandonChannelResponse.newBuilder()
+                .setStatus("channel " + Messages.outPoint(funding) + " abandoned").build());
     }
 }

@@ -7,18 +7,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.Channel;
 import lnhub.actors.api.FeeRates;
-import lnhub.actors.api.SpliceApi;
 import lnhub.actors.books.BookCalls;
+import lnhub.actors.rpc.ChannelView;
 import lnhub.ops.api.Messages;
 import lnhub.ops.hubrpc.PageChannel;
 import lnhub.ops.page.Earned;
-import lnhub.ops.service.channels.ChannelMessages;
 import lnhub.persistence.tables.BookSums;
 import lnhub.protocol.books.Account;
 import lnhub.protocol.books.ChannelLabel;
 import lnhub.protocol.books.Totals;
+import lnhub.protocol.channel.candidates.SpliceAttempt;
 import lnhub.protocol.units.ShortChannelId;
 
 /**
@@ -30,31 +29,32 @@ record PageChannels(Earned earned, Map<ShortChannelId, String> aliases,
         Map<ShortChannelId, FeeRates> rates) {
     private static final ShortChannelId UNKNOWN = new ShortChannelId(0);
 
-    static PageChannels of(List<Channel> channels, Earned earned, PageSources.Graph graph) {
+    static PageChannels of(List<ChannelView> channels, Earned earned, PageSources.Graph graph) {
         return new PageChannels(earned,
                 graph.peerAliases().apply(channels.stream().map(PageChannels::id).collect(Collectors.toSet())),
                 graph.feeRates().get());
     }
 
-    private static ShortChannelId id(Channel channel) {
-        return channel.shortChannelId().orElse(UNKNOWN);
+    private static ShortChannelId id(ChannelView channel) {
+        return channel.funded().routingId().orElse(UNKNOWN);
     }
 
-    static List<Channel> mostEarned(List<Channel> all, Earned earned, int most) {
+    static List<ChannelView> mostEarned(List<ChannelView> all, Earned earned, int most) {
         return all.stream().sorted(Comparator
-                .comparingLong((Channel channel) -> earned.of(channel).totals().out().feeMsat())
-                .thenComparingLong(Channel::capacitySat).reversed().thenComparing(PageChannels::id)).limit(most)
+                .comparingLong((ChannelView channel) -> earned.of(channel).totals().out().feeMsat())
+                .thenComparingLong(ChannelView::capacitySat).reversed().thenComparing(PageChannels::id)).limit(most)
                 .toList();
     }
 
-    PageChannel open(Channel channel) {
-        List<SpliceApi.Candidate> candidates = channel.splices().candidates();
+    PageChannel open(ChannelView channel) {
+        List<SpliceAttempt> candidates = channel.spliceCandidates();
         PageChannel.Builder row = figures(earned.of(channel)).setChanId(id(channel).value())
-                .setChannelPoint(Messages.outPoint(channel.channelPoint())).setPubKey(channel.remoteNodeId().toHex())
+                .setChannelPoint(Messages.outPoint(channel.channelPoint()))
+                .setPubKey(channel.params().remoteNodeId().toHex())
                 .setPeerAlias(aliases.getOrDefault(id(channel), "")).setActive(channel.active())
-                .setCapacity(channel.capacitySat()).setLocal(ChannelMessages.netLocalMsat(channel) / 1000)
-                .setRemote(ChannelMessages.netRemoteMsat(channel) / 1000).setHtlcs(channel.htlcs().size())
-                .setSpliceCapacity(candidates.isEmpty() ? 0 : candidates.getLast().capacitySat());
+                .setCapacity(channel.capacitySat()).setLocal(channel.netLocalMsat() / 1000)
+                .setRemote(channel.netRemoteMsat() / 1000).setHtlcs(channel.balances().htlcs().size())
+                .setSpliceCapacity(candidates.isEmpty() ? 0 : candidates.getLast().funding().capacitySat());
         Optional.ofNullable(rates.get(id(channel))).ifPresent(known -> {
             row.setOurRatePpm(known.oursPpm()).setPinned(known.pinned());
             known.theirsPpm().ifPresent(row::setTheirRatePpm);
@@ -63,7 +63,7 @@ record PageChannels(Earned earned, Map<ShortChannelId, String> aliases,
     }
 
     /** These open channels, and all others that the books know. */
-    List<PageChannel> all(List<Channel> open) {
+    List<PageChannel> all(List<ChannelView> open) {
         Set<Account> shown = open.stream().flatMap(channel -> earned.account(channel).stream())
                 .collect(Collectors.toSet());
         return Stream.concat(open.stream().map(this::open), earned.report().names().entrySet().stream()

@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.Channel;
-import lnhub.actors.api.PendingChannel;
-import lnhub.actors.api.PendingState;
+import lnhub.actors.rpc.ChannelView;
+import lnhub.actors.rpc.PendingChannel;
+import lnhub.actors.rpc.PendingChannel.Stage;
 import lnhub.ops.api.Messages;
 import lnhub.ops.hubrpc.OverviewResponse;
 import lnhub.ops.hubrpc.PageDay;
@@ -21,10 +21,10 @@ import lnhub.ops.page.Checkup;
 import lnhub.ops.page.Earned;
 import lnhub.ops.page.Finding;
 import lnhub.ops.page.LiveForwards;
-import lnhub.ops.service.channels.ChannelMessages;
 import lnhub.ops.service.node.NodeMessages;
 import lnhub.persistence.tables.BookSums;
 import lnhub.protocol.books.Totals;
+import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.enforcement.PendingClaim;
 
 /** What the page shows of the whole node, in its messages. However large the node is, they stay below 150 KB. */
@@ -37,8 +37,8 @@ final class PageMessages {
 
     static OverviewResponse.Builder overview(Checkup.Facts facts, List<Finding> findings, LiveForwards.Seen seen,
             Earned earned, PageSources.Graph graph) {
-        List<Channel> all = facts.channels().orElse(List.of());
-        List<Channel> shown = PageChannels.mostEarned(all, earned, MOST_CHANNELS);
+        List<ChannelView> all = facts.channels().orElse(List.of());
+        List<ChannelView> shown = PageChannels.mostEarned(all, earned, MOST_CHANNELS);
         var message = OverviewResponse.newBuilder()
                 .addAllFindings(findings.stream().map(PageMessages::finding).toList()).setLive(live(seen))
                 .setAll(sums(all))
@@ -49,7 +49,7 @@ final class PageMessages {
                     .setBlockHeight(info.blockHeight());
             return info.blockHeight();
         }).orElse(0);
-        facts.pending().stream().sorted(Comparator.comparing(PendingChannel::state).reversed()).limit(MOST_ON_CHAIN)
+        facts.pending().stream().sorted(Comparator.comparing(PendingChannel::stage).reversed()).limit(MOST_ON_CHAIN)
                 .map(channel -> onChain(channel, height)).forEach(message::addOnChain);
         facts.wallet().ifPresent(wallet -> message.setWallet(PageWallet.newBuilder()
                 .setConfirmed(wallet.confirmedSat()).setUnconfirmed(wallet.unconfirmedSat())
@@ -58,13 +58,13 @@ final class PageMessages {
     }
 
     /** Of all channels: whatever was left out of the list is in it. */
-    private static PageSums sums(List<Channel> all) {
+    private static PageSums sums(List<ChannelView> all) {
         return PageSums.newBuilder().setChannels(all.size())
-                .setActive((int) all.stream().filter(Channel::active).count())
-                .setCapacity(all.stream().mapToLong(Channel::capacitySat).sum())
-                .setLocal(all.stream().mapToLong(ChannelMessages::netLocalMsat).sum() / 1000)
-                .setRemote(all.stream().mapToLong(ChannelMessages::netRemoteMsat).sum() / 1000)
-                .setHtlcs(all.stream().mapToInt(channel -> channel.htlcs().size()).sum()).build();
+                .setActive((int) all.stream().filter(ChannelView::active).count())
+                .setCapacity(all.stream().mapToLong(ChannelView::capacitySat).sum())
+                .setLocal(all.stream().mapToLong(ChannelView::netLocalMsat).sum() / 1000)
+                .setRemote(all.stream().mapToLong(ChannelView::netRemoteMsat).sum() / 1000)
+                .setHtlcs(all.stream().mapToInt(channel -> channel.balances().htlcs().size()).sum()).build();
     }
 
     /** What forwards have earned that left by some accounts, on each of the last days. */
@@ -91,11 +91,12 @@ final class PageMessages {
     // --- on chain ---
 
     private static PageOnChain onChain(PendingChannel channel, int height) {
-        boolean opening = channel.state() == PendingState.OPENING;
+        Funded funded = channel.state().funded();
+        boolean opening = channel.stage() == Stage.OPENING;
         var message = PageOnChain.newBuilder().setChannelPoint(Messages.outPoint(channel.channelPoint()))
-                .setPubKey(channel.remoteNodeId().toHex())
-                .setAmount(opening ? channel.capacitySat() : channel.limboSat());
-        return switch (channel.state()) {
+                .setPubKey(funded.params().remoteNodeId().toHex())
+                .setAmount(opening ? funded.funding().capacitySat() : channel.funds().limboSat());
+        return switch (channel.stage()) {
             case OPENING -> message.setWhat("Opening: waiting for confirmations").setUntilHeight(
                     channel.confirmationsNeeded() == 0 ? 0 : height + channel.confirmationsNeeded()).build();
             case WAITING_CLOSE -> message.setWhat("Closing: waiting for a confirmation").build();

@@ -11,14 +11,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.Channel;
 import lnhub.actors.api.Forward;
-import lnhub.actors.api.PendingChannel;
 import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.WalletBalance;
 import lnhub.actors.directory.NodeMember;
+import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.NodeInfo;
+import lnhub.actors.rpc.PendingChannel;
 import lnhub.actors.services.Refusals;
 import lnhub.actors.tower.TowerCalls;
 import lnhub.ops.api.ProcessControl;
@@ -59,7 +59,7 @@ public final class PageService implements RpcService {
     private final Kept<NodeInfo> info;
     private final Kept<List<NodeMember>> members;
     private final Kept<WalletBalance> wallet;
-    private final Kept<List<Channel>> channels;
+    private final Kept<List<ChannelView>> channels;
     private final Kept<List<PendingChannel>> pending;
     /** By the number of days, 0 for all time. */
     private final Map<Integer, Kept<Earned>> earned;
@@ -116,7 +116,7 @@ public final class PageService implements RpcService {
         CompletableFuture<Optional<NodeInfo>> self = info.get(PATIENCE_MS);
         CompletableFuture<Optional<List<NodeMember>>> processes = members.get(PATIENCE_MS);
         CompletableFuture<Optional<WalletBalance>> balance = wallet.get(PATIENCE_MS);
-        CompletableFuture<Optional<List<Channel>>> open = channels.get(PATIENCE_MS);
+        CompletableFuture<Optional<List<ChannelView>>> open = channels.get(PATIENCE_MS);
         CompletableFuture<Optional<List<PendingChannel>>> others = pending.get(PATIENCE_MS);
         CompletableFuture<Optional<Profits>> profit = profits.get(PATIENCE_MS);
         CompletableFuture<Optional<Earned>> fees = earned.get(Earned.DAYS).get(PATIENCE_MS);

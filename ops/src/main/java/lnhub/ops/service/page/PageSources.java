@@ -10,12 +10,10 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import lnhub.actors.api.Channel;
 import lnhub.actors.api.FeeRates;
 import lnhub.actors.api.Forward;
 import lnhub.actors.api.GraphEdge;
 import lnhub.actors.api.HtlcEvent;
-import lnhub.actors.api.PendingChannel;
 import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
@@ -23,7 +21,9 @@ import lnhub.actors.api.WalletBalance;
 import lnhub.actors.books.BookCalls;
 import lnhub.actors.directory.NodeMember;
 import lnhub.actors.fees.FeeCalls;
+import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.NodeInfo;
+import lnhub.actors.rpc.PendingChannel;
 import lnhub.actors.tower.TowerCalls;
 import lnhub.persistence.tables.BookSums;
 import lnhub.persistence.tables.FeeHistory;
@@ -35,7 +35,7 @@ import lnhub.protocol.units.ShortChannelId;
 /** The queries that the status page needs. */
 public record PageSources(Node node, Graph graph, Forwards forwards, Books books, Fees fees) {
     public record Node(Supplier<CompletionStage<NodeInfo>> info, Supplier<CompletionStage<List<NodeMember>>> members,
-            Supplier<CompletionStage<WalletBalance>> wallet, Supplier<CompletionStage<List<Channel>>> channels,
+            Supplier<CompletionStage<WalletBalance>> wallet, Supplier<CompletionStage<List<ChannelView>>> channels,
             Supplier<CompletionStage<List<PendingChannel>>> pending,
             Supplier<CompletionStage<TowerCalls.Stats>> towers) {
     }

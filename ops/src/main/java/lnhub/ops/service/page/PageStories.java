@@ -11,12 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.Channel;
 import lnhub.actors.api.GraphEdge;
-import lnhub.actors.api.Htlc;
 import lnhub.actors.api.HtlcEvent;
 import lnhub.actors.api.Policy;
 import lnhub.actors.api.Refused;
+import lnhub.actors.directory.ShownChannel;
+import lnhub.actors.rpc.ChannelView;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.hubrpc.PageChannelStory;
@@ -32,6 +32,7 @@ import lnhub.ops.service.channels.ChannelMessages;
 import lnhub.ops.service.fees.FeeMessages;
 import lnhub.persistence.tables.BookSums;
 import lnhub.persistence.tables.FeeHistory;
+import lnhub.protocol.channel.Balances.InFlight;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
 
@@ -40,19 +41,19 @@ import lnhub.protocol.units.ShortChannelId;
  *
  * @param channels all with one peer
  */
-record PageStories(PageSources sources, List<Channel> channels, int height) {
+record PageStories(PageSources sources, List<ChannelView> channels, int height) {
     private static final int MOST_CHANNELS = 50;
     private static final int MOST_HTLCS = 50;
     private static final int MOST_REFUSALS = 20;
 
     /** Which channels are asked for. */
-    static Predicate<Channel> wanted(StoryRequest request) {
+    static Predicate<ChannelView> wanted(StoryRequest request) {
         if (request.getPubKey().isEmpty()) {
             ShortChannelId id = new ShortChannelId(request.getChanId());
-            return channel -> channel.shortChannelId().equals(Optional.of(id));
+            return channel -> channel.funded().routingId().equals(Optional.of(id));
         }
         PublicKey peer = Requests.publicKey("pub_key", request.getPubKey());
-        return channel -> channel.remoteNodeId().equals(peer);
+        return channel -> channel.params().remoteNodeId().equals(peer);
     }
 
     CompletionStage<StoryResponse> tell(Earned earned, List<Refusal> refusals, LocalDate today) {
@@ -62,7 +63,7 @@ record PageStories(PageSources sources, List<Channel> channels, int height) {
         Set<ShortChannelId> ids = channels.stream().flatMap(channel -> channel.ids().stream())
                 .collect(Collectors.toSet());
         PageChannels rows = PageChannels.of(channels, earned, sources.graph());
-        List<Channel> shown = PageChannels.mostEarned(channels, earned, MOST_CHANNELS);
+        List<ChannelView> shown = PageChannels.mostEarned(channels, earned, MOST_CHANNELS);
         List<CompletableFuture<PageChannelStory>> told = shown.stream().map(channel -> edge(channel)
                 .thenApply(edge -> channel(channel, edge, rows)).toCompletableFuture()).toList();
         CompletableFuture<List<BookSums.Day>> days = orNone(sources.books().days().of(shown.stream()
@@ -70,7 +71,7 @@ record PageStories(PageSources sources, List<Channel> channels, int height) {
                 today.minusDays(Earned.DAYS - 1), today));
         return CompletableFuture.allOf(Stream.concat(told.stream(), Stream.of(days)).toArray(CompletableFuture[]::new))
                 .thenCombine(samples(), (done, samples) -> StoryResponse.newBuilder()
-                        .setPubKey(channels.getFirst().remoteNodeId().toHex())
+                        .setPubKey(channels.getFirst().params().remoteNodeId().toHex())
                         .setPeerAlias(rows.aliases().values().stream().findFirst().orElse("")).setBlockHeight(height)
                         .addAllChannels(told.stream().map(CompletableFuture::join).toList())
                         .addAllDays(PageMessages.days(days.join(), today))
@@ -80,7 +81,7 @@ record PageStories(PageSources sources, List<Channel> channels, int height) {
     }
 
     private CompletionStage<List<FeeHistory.Sample>> samples() {
-        return orNone(channels.getFirst().shortChannelId().filter(_ -> channels.size() == 1)
+        return orNone(channels.getFirst().funded().routingId().filter(_ -> channels.size() == 1)
                 .map(sources.fees().samples()).orElse(CompletableFuture.completedFuture(List.of())));
     }
 
@@ -91,7 +92,7 @@ record PageStories(PageSources sources, List<Channel> channels, int height) {
     }
 
     /** What both ends ask for; nothing when the network does not know the channel. */
-    private CompletionStage<Optional<GraphEdge>> edge(Channel channel) {
+    private CompletionStage<Optional<GraphEdge>> edge(ChannelView channel) {
         try {
             return sources.graph().edge().apply(channel.channelPoint())
                     .handle((edge, unknown) -> Optional.ofNullable(edge));
@@ -100,28 +101,29 @@ record PageStories(PageSources sources, List<Channel> channels, int height) {
         }
     }
 
-    private static PageChannelStory channel(Channel channel, Optional<GraphEdge> edge, PageChannels rows) {
+    private static PageChannelStory channel(ChannelView channel, Optional<GraphEdge> edge, PageChannels rows) {
+        ShownChannel shown = channel.shown();
         var message = PageChannelStory.newBuilder().setChannel(rows.open(channel))
                 .setChannelPoint(Messages.outPoint(channel.channelPoint()))
-                .setCommitmentType(ChannelMessages.commitmentType(channel.format()).name())
+                .setCommitmentType(ChannelMessages.commitmentType(channel.params().format()).name())
                 .setOpenedHeight(channel.ids().stream().findFirst().map(ShortChannelId::blockHeight).orElse(0))
-                .setSent(channel.sentMsat() / 1000).setReceived(channel.receivedMsat() / 1000)
+                .setSent(channel.balances().sentMsat() / 1000).setReceived(channel.balances().receivedMsat() / 1000)
                 .setBrought(rows.earned().of(channel).totals().in().forwards())
-                .setConnectedPercent(channel.lifetime().isZero() ? 100
-                        : (int) (100 * channel.uptime().toMillis() / Math.max(1, channel.lifetime().toMillis())))
-                .addAllHtlcs(channel.htlcs().stream().sorted(Comparator.comparingInt(Htlc::cltvExpiry))
+                .setConnectedPercent(shown.seenForNanos() == 0 ? 100
+                        : (int) (100 * shown.connectedFor().toMillis() / Math.max(1, shown.seenFor().toMillis())))
+                .addAllHtlcs(channel.balances().htlcs().stream().sorted(Comparator.comparingLong(InFlight::cltvExpiry))
                         .limit(MOST_HTLCS).map(PageStories::htlc).toList());
         edge.ifPresent(known -> {
-            boolean peerFirst = known.nodeId1().equals(channel.remoteNodeId());
+            boolean peerFirst = known.nodeId1().equals(channel.params().remoteNodeId());
             (peerFirst ? known.policy2() : known.policy1()).map(PageStories::policy).ifPresent(message::setOurs);
             (peerFirst ? known.policy1() : known.policy2()).map(PageStories::policy).ifPresent(message::setTheirs);
         });
         return message.build();
     }
 
-    private static PageHtlc htlc(Htlc htlc) {
+    private static PageHtlc htlc(InFlight htlc) {
         return PageHtlc.newBuilder().setIncoming(htlc.incoming()).setId(htlc.id()).setAmount(htlc.amountMsat() / 1000)
-                .setExpiryHeight(htlc.cltvExpiry()).build();
+                .setExpiryHeight((int) htlc.cltvExpiry()).build();
     }
 
     private static PagePolicy policy(Policy policy) {

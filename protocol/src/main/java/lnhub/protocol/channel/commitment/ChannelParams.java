@@ -52,6 +52,11 @@ public record ChannelParams(ChannelRef ref, Bytes32 channelId, PublicKey localNo
         return aliasOf(ref);
     }
 
+    /** Whether payers may name it by its {@link #alias}. */
+    public boolean usesAlias() {
+        return !announced || zeroConf;
+    }
+
     public static ShortChannelId aliasOf(ChannelRef ref) {
         return LndKeyPath.of(ref).flatMap(LndKeyPath::alias).orElseGet(() -> {
             long random = ByteBuffer.wrap(Hashes.sha256(ref.value().toArray()).toArray()).getLong();

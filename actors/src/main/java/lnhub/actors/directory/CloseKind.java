@@ -1,4 +1,4 @@
-package lnhub.actors.api;
+package lnhub.actors.directory;
 
-/** How a channel was closed. */
+/** How a channel was closed. The names are stored. */
 public enum CloseKind { COOPERATIVE, LOCAL_FORCE, REMOTE_FORCE, BREACH, FUNDING_CANCELED }

@@ -1,4 +1,4 @@
-package lnhub.actors.api;
+package lnhub.actors.funding;
 
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -15,9 +15,5 @@ public record CloseChannel(OutPoint channelPoint, boolean force, OptionalInt fee
     public CloseChannel(OutPoint channelPoint, boolean force, OptionalInt feeratePerKw,
             Optional<String> deliveryAddress, OptionalInt highestPerKw, boolean noWait) {
         this(channelPoint, force, feeratePerKw, deliveryAddress, highestPerKw, noWait, false);
-    }
-
-    public CloseChannel trustingImport() {
-        return new CloseChannel(channelPoint, force, feeratePerKw, deliveryAddress, highestPerKw, noWait, true);
     }
 }

@@ -1,28 +1,18 @@
-package lnhub.actors.api;
+package lnhub.actors.backup;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import lnhub.actors.api.Subscription;
+import lnhub.actors.api.Updates;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 
 /**
  * Backups of channels for a node that has lost its database. They have what never changes in a channel, so they are
  * never too old, and can do nothing but have it closed by its peer. Only this node's seed opens them.
+ * This is what the backup file and peer storage need of them.
  */
-public interface ChannelBackupApi {
-
-    /**
-     * Refuses with NOT_FOUND when there is no such channel, or nothing of it yet that could be saved, and with
-     * UNAVAILABLE while it may still wake up.
-     */
-    CompletionStage<Backup> backup(OutPoint channel);
-
-    /**
-     * Of every channel that is not over. Refuses with UNAVAILABLE while some of them still wake up, and with
-     * FAILED_PRECONDITION where there was never one: who has lost his database must not put nothing in the place of the
-     * backup that he has.
-     */
-    CompletionStage<Backups> backups();
+public interface ChannelBackups {
 
     /** The channels in a backup. Refuses with INVALID_ARGUMENT what is damaged, or not of this node. */
     List<OutPoint> verify(Bytes backup);
