@@ -18,7 +18,7 @@ import lnhub.actors.node.ReserveCpfp;
 import lnhub.actors.rpc.AliasQueries;
 import lnhub.actors.rpc.BackupCalls;
 import lnhub.actors.rpc.BlockQueries;
-import lnhub.actors.rpc.ChainLookout;
+import lnhub.actors.rpc.ChainNotifier;
 import lnhub.actors.rpc.ChannelQueries;
 import lnhub.actors.rpc.CloseCalls;
 import lnhub.actors.rpc.FeeRateQueries;
@@ -127,7 +127,7 @@ final class ApiAssembly implements AutoCloseable {
                 new WalletService(wallet, walletCalls, feerates),
                 new TransactionService(wallet, walletCalls, transactions, feerates, streams),
                 new PsbtService(psbts, feerates),
-                new ChainService(new BlockQueries(node), new ChainLookout(node), streams),
+                new ChainService(new BlockQueries(node), new ChainNotifier(node), streams),
                 // Some tools follow every open invoice by a stream, so those streams have a limit of their own.
                 new InvoiceService(invoices, node.ledger(), streams, new OpenStreams()),
                 new OfferService(node.offers()),

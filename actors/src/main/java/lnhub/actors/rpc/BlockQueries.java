@@ -8,8 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
-import lnhub.actors.api.BestBlock;
-import lnhub.actors.api.BlockApi;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.chain.Chain;
@@ -20,8 +18,11 @@ import lnhub.actors.services.Refusals;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
-/** Passes clients' questions for blocks on to bitcoind, a few at a time: claims must not wait behind them. */
-public final class BlockQueries implements BlockApi {
+/**
+ * Passes clients' requests for blocks on to bitcoind, a few at a time: claims must not wait behind them. A block that
+ * it lacks is refused with NOT_FOUND.
+ */
+public final class BlockQueries {
     private static final int AT_ONCE = 2;
     private static final int MOST_WAITING = 100;
 
@@ -34,18 +35,16 @@ public final class BlockQueries implements BlockApi {
         this.services = services;
     }
 
-    @Override
     public CompletionStage<Tip> tip() {
         return ask(Chain::tip);
     }
 
-    @Override
     public CompletionStage<Bytes32> hash(int height) {
         return ask(chain -> chain.blockHash(height)).thenApply(hash ->
                 hash.orElseThrow(() -> Refusals.notFound("the chain has no block " + height + " yet")));
     }
 
-    @Override
+    /** Serialised, or its header alone. */
     public CompletionStage<Bytes> raw(Bytes32 hash, boolean headerOnly) {
         return ask(chain -> chain.rawBlock(hash, headerOnly).exceptionallyCompose(failure ->
                 CompletableFuture.failedFuture(!ChainException.is(failure, ChainException.Kind.UNKNOWN_BLOCK) ? failure
@@ -64,7 +63,7 @@ public final class BlockQueries implements BlockApi {
         return Refusals.ofWallet(answer);
     }
 
-    public Subscription blocks(Optional<BestBlock> known, Updates<BestBlock> updates) {
+    public Subscription blocks(Optional<Tip> known, Updates<Tip> updates) {
         return BlockStream.start(services, known, updates);
     }
 }

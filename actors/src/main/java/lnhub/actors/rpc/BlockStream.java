@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.BestBlock;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.chain.Tip;
@@ -22,19 +21,19 @@ final class BlockStream {
     private static final int REPEATED = 6;
 
     private final ApiServices services;
-    private final Updates<BestBlock> updates;
+    private final Updates<Tip> updates;
     /** What came while the missed ones were looked up; empty once those were told. */
     private Optional<List<Tip>> early = Optional.of(new ArrayList<>());
     private Optional<Tip> last = Optional.empty();
     private Runnable unlisten = () -> { };
     private boolean over;
 
-    private BlockStream(ApiServices services, Updates<BestBlock> updates) {
+    private BlockStream(ApiServices services, Updates<Tip> updates) {
         this.services = services;
         this.updates = updates;
     }
 
-    static Subscription start(ApiServices services, Optional<BestBlock> known, Updates<BestBlock> updates) {
+    static Subscription start(ApiServices services, Optional<Tip> known, Updates<Tip> updates) {
         BlockStream stream = new BlockStream(services, updates);
         Tip tip = services.chain().view().tip();
         known.ifPresent(block -> Refusals.check(tip.height() - block.height() <= MOST_MISSED, "block " + block.height()
@@ -56,7 +55,7 @@ final class BlockStream {
         unlisten = services.news().blocks().listen(this::next);
     }
 
-    private CompletionStage<List<Tip>> after(BestBlock known, Tip tip) {
+    private CompletionStage<List<Tip>> after(Tip known, Tip tip) {
         return hash(known.height()).thenCompose(hash -> {
             boolean isThere = hash.filter(known.hash()::equals).isPresent();
             return upTo(tip, isThere ? known.height() + 1 : Math.max(0, known.height() + 1 - REPEATED),
@@ -97,7 +96,7 @@ final class BlockStream {
             return;
         }
         last = Optional.of(block);
-        updates.next(new BestBlock(block.height(), block.hash()));
+        updates.next(block);
     }
 
     private synchronized void failed(Throwable cause) {

@@ -6,10 +6,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
-import lnhub.actors.api.ChainEventApi;
-import lnhub.actors.api.ChainEventApi.Place;
 import lnhub.actors.api.Updates;
 import lnhub.actors.chain.Block;
+import lnhub.actors.rpc.ChainNotifier.Place;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes32;
 
@@ -89,7 +88,7 @@ final class ChainWatch {
             told = true;
             updates.next(place);
         }
-        if (!over && told && depth >= ChainEventApi.FINAL_DEPTH) {
+        if (!over && told && depth >= ChainNotifier.FINAL_DEPTH) {
             over = true;
             updates.completed();
         }

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import lnhub.actors.api.BestBlock;
 import lnhub.actors.api.Invoice;
 import lnhub.actors.api.InvoiceState;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.api.Subscription;
+import lnhub.actors.chain.Tip;
 import lnhub.actors.directory.ClosingTransactions;
 import lnhub.actors.invoice.InvoiceStatus;
 import lnhub.actors.invoice.InvoiceView;
@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Timeout;
 /** What is told as it happens. */
 @Timeout(120)
 class NewsTest extends HubFixture {
-    private static BestBlock block(int height) {
-        return new BestBlock(height, FakeChain.tipAt(height).hash());
+    private static Tip block(int height) {
+        return new Tip(height, FakeChain.tipAt(height).hash());
     }
 
     @Test
     void theBestBlockComesFirstAndThenEachThatFollows() throws Exception {
-        RecordedUpdates<BestBlock> blocks = new RecordedUpdates<>();
+        RecordedUpdates<Tip> blocks = new RecordedUpdates<>();
         Subscription following = hub.blocks.blocks(Optional.empty(), blocks);
         blocks.expect(block(FakeChain.HEIGHT));
         hub.feeds.blocks().tell(FakeChain.tipAt(FakeChain.HEIGHT));
@@ -46,15 +46,15 @@ class NewsTest extends HubFixture {
     @Test
     void whoHasMissedBlocksIsToldOfThem() throws Exception {
         hub.chain.with(593).with(594).with(595).with(596).with(597).with(598).with(599);
-        RecordedUpdates<BestBlock> blocks = new RecordedUpdates<>();
+        RecordedUpdates<Tip> blocks = new RecordedUpdates<>();
         hub.blocks.blocks(Optional.of(block(597)), blocks);
         blocks.expect(block(598), block(599), block(600));
-        RecordedUpdates<BestBlock> abandoned = new RecordedUpdates<>();
-        hub.blocks.blocks(Optional.of(new BestBlock(598, TestStates.HASH)), abandoned);
+        RecordedUpdates<Tip> abandoned = new RecordedUpdates<>();
+        hub.blocks.blocks(Optional.of(new Tip(598, TestStates.HASH)), abandoned);
         abandoned.expect(block(593), block(594), block(595), block(596), block(597), block(598), block(599),
                 block(600));
         hub.chain.reachable = false;
-        RecordedUpdates<BestBlock> unknown = new RecordedUpdates<>();
+        RecordedUpdates<Tip> unknown = new RecordedUpdates<>();
         hub.blocks.blocks(Optional.of(block(597)), unknown);
         unknown.expectRefused(Code.UNAVAILABLE, "the chain cannot be asked");
     }

@@ -140,7 +140,7 @@ public final class TestHub implements AutoCloseable {
     public final InvoiceCalls invoiceCalls;
     public final PaymentCalls paymentCalls;
     public final BlockQueries blocks;
-    public final ChainLookout chainEvents;
+    public final ChainNotifier chainEvents;
     public final BackupCalls backups;
     public final ProcessFigures figures;
     public final WalletQueries walletQueries;
@@ -201,7 +201,7 @@ public final class TestHub implements AutoCloseable {
         invoiceCalls = new InvoiceCalls(services);
         paymentCalls = new PaymentCalls(services);
         blocks = new BlockQueries(services);
-        chainEvents = new ChainLookout(services);
+        chainEvents = new ChainNotifier(services);
         backups = new BackupCalls(services);
         figures = new ProcessFigures(services);
         walletQueries = new WalletQueries(services);

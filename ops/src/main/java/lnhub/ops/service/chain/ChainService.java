@@ -2,12 +2,12 @@ package lnhub.ops.service.chain;
 
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
-import lnhub.actors.api.BestBlock;
-import lnhub.actors.api.ChainEventApi;
-import lnhub.actors.api.ChainEventApi.Place;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.chain.Tip;
 import lnhub.actors.rpc.BlockQueries;
+import lnhub.actors.rpc.ChainNotifier;
+import lnhub.actors.rpc.ChainNotifier.Place;
 import lnhub.actors.services.Refusals;
-import lnhub.ops.api.Answers;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.OpenStreams;
 import lnhub.ops.api.Requests;
@@ -33,69 +33,68 @@ import lnhub.protocol.units.Bytes;
 /** Blocks, confirmations and spends: lnd's ChainKit and ChainNotifier. */
 public final class ChainService implements RpcService {
     private final BlockQueries blocks;
-    private final ChainEventApi chainEvents;
+    private final ChainNotifier notifier;
     private final OpenStreams streams;
 
-    public ChainService(BlockQueries blocks, ChainEventApi chainEvents, OpenStreams streams) {
+    public ChainService(BlockQueries blocks, ChainNotifier notifier, OpenStreams streams) {
         this.blocks = blocks;
-        this.chainEvents = chainEvents;
+        this.notifier = notifier;
         this.streams = streams;
     }
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(ChainKitGrpc.getGetBlockMethod(), this::getBlock);
-        rpcs.streaming(ChainKitGrpc.getGetBlockHeaderMethod(), this::getBlockHeader);
-        rpcs.streaming(ChainKitGrpc.getGetBestBlockMethod(), this::getBestBlock);
-        rpcs.streaming(ChainKitGrpc.getGetBlockHashMethod(), this::getBlockHash);
+        rpcs.unary(ChainKitGrpc.getGetBlockMethod(), this::getBlock);
+        rpcs.unary(ChainKitGrpc.getGetBlockHeaderMethod(), this::getBlockHeader);
+        rpcs.unary(ChainKitGrpc.getGetBestBlockMethod(), this::getBestBlock);
+        rpcs.unary(ChainKitGrpc.getGetBlockHashMethod(), this::getBlockHash);
         rpcs.streaming(ChainNotifierGrpc.getRegisterBlockEpochNtfnMethod(), this::registerBlockEpochNtfn);
         rpcs.streaming(ChainNotifierGrpc.getRegisterConfirmationsNtfnMethod(), this::registerConfirmationsNtfn);
         rpcs.streaming(ChainNotifierGrpc.getRegisterSpendNtfnMethod(), this::registerSpendNtfn);
     }
 
-    private void getBlock(GetBlockRequest request, StreamObserver<GetBlockResponse> caller) {
-        Answers.one(caller, () -> blocks.raw(Requests.bytes32("block_hash", request.getBlockHash()), false),
-                raw -> GetBlockResponse.newBuilder().setRawBlock(Messages.bytes(raw)).build());
+    private CompletionStage<GetBlockResponse> getBlock(GetBlockRequest request) {
+        return blocks.raw(Requests.bytes32("block_hash", request.getBlockHash()), false)
+                .thenApply(raw -> GetBlockResponse.newBuilder().setRawBlock(Messages.bytes(raw)).build());
     }
 
-    private void getBlockHeader(GetBlockHeaderRequest request, StreamObserver<GetBlockHeaderResponse> caller) {
-        Answers.one(caller, () -> blocks.raw(Requests.bytes32("block_hash", request.getBlockHash()), true),
-                raw -> GetBlockHeaderResponse.newBuilder().setRawBlockHeader(Messages.bytes(raw)).build());
+    private CompletionStage<GetBlockHeaderResponse> getBlockHeader(GetBlockHeaderRequest request) {
+        return blocks.raw(Requests.bytes32("block_hash", request.getBlockHash()), true)
+                .thenApply(raw -> GetBlockHeaderResponse.newBuilder().setRawBlockHeader(Messages.bytes(raw)).build());
     }
 
-    private void getBestBlock(GetBestBlockRequest request, StreamObserver<GetBestBlockResponse> caller) {
-        Answers.one(caller, () -> blocks.tip(), tip -> GetBestBlockResponse.newBuilder()
+    private CompletionStage<GetBestBlockResponse> getBestBlock(GetBestBlockRequest request) {
+        return blocks.tip().thenApply(tip -> GetBestBlockResponse.newBuilder()
                 .setBlockHash(Messages.bytes(tip.hash())).setBlockHeight(tip.height()).build());
     }
 
-    private void getBlockHash(GetBlockHashRequest request, StreamObserver<GetBlockHashResponse> caller) {
-        Answers.one(caller, () -> {
-            Refusals.within("block_height", request.getBlockHeight(), 0, Integer.MAX_VALUE);
-            return blocks.hash((int) request.getBlockHeight());
-        }, hash -> GetBlockHashResponse.newBuilder().setBlockHash(Messages.bytes(hash)).build());
+    private CompletionStage<GetBlockHashResponse> getBlockHash(GetBlockHashRequest request) {
+        Refusals.within("block_height", request.getBlockHeight(), 0, Integer.MAX_VALUE);
+        return blocks.hash((int) request.getBlockHeight())
+                .thenApply(hash -> GetBlockHashResponse.newBuilder().setBlockHash(Messages.bytes(hash)).build());
     }
 
     private void registerBlockEpochNtfn(BlockEpoch request, StreamObserver<BlockEpoch> caller) {
-        streams.<BestBlock, BlockEpoch>open(caller,
-                updates -> blocks.blocks(ChainEventMessages.known(request), updates),
-                block -> Optional.of(ChainEventMessages.block(block)));
+        streams.<Tip, BlockEpoch>open(caller,
+                updates -> blocks.blocks(ChainMessages.known(request), updates),
+                block -> Optional.of(ChainMessages.block(block)));
     }
 
     private void registerConfirmationsNtfn(ConfRequest request, StreamObserver<ConfEvent> caller) {
         streams.<Optional<Place>, ConfEvent>open(caller, updates -> {
             Requests.refuse(request, "include_block");
-            return chainEvents.confirmed(ChainEventMessages.txid("txid", request.getTxid()),
-                    Bytes.wrap(request.getScript().toByteArray()), ChainEventMessages.number(request.getNumConfs()),
-                    ChainEventMessages.number(request.getHeightHint()), updates);
-        }, place -> Optional.of(ChainEventMessages.confirmed(place)));
+            return notifier.confirmed(ChainMessages.txid("txid", request.getTxid()),
+                    Bytes.wrap(request.getScript().toByteArray()), ChainMessages.number(request.getNumConfs()),
+                    ChainMessages.number(request.getHeightHint()), updates);
+        }, place -> Optional.of(ChainMessages.confirmed(place)));
     }
 
     private void registerSpendNtfn(SpendRequest request, StreamObserver<SpendEvent> caller) {
         streams.<Optional<Place>, SpendEvent>open(caller, updates -> {
             Requests.refuse(request);
-            return chainEvents.spent(ChainEventMessages.outPoint(request),
-                    Bytes.wrap(request.getScript().toByteArray()), ChainEventMessages.number(request.getHeightHint()),
+            return notifier.spent(ChainMessages.outPoint(request),
+                    Bytes.wrap(request.getScript().toByteArray()), ChainMessages.number(request.getHeightHint()),
                     updates);
-        }, place -> Optional.of(ChainEventMessages.spent(place)));
+        }, place -> Optional.of(ChainMessages.spent(place)));
     }
 }

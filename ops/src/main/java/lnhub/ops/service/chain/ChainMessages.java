@@ -2,8 +2,8 @@ package lnhub.ops.service.chain;
 
 import com.google.protobuf.ByteString;
 import java.util.Optional;
-import lnhub.actors.api.BestBlock;
-import lnhub.actors.api.ChainEventApi.Place;
+import lnhub.actors.chain.Tip;
+import lnhub.actors.rpc.ChainNotifier.Place;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.chainrpc.BlockEpoch;
@@ -18,8 +18,8 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 
 /** Where transactions are in the chain, in lnd's messages. Ids are sent as bitcoin's wire has them. */
-final class ChainEventMessages {
-    private ChainEventMessages() {
+final class ChainMessages {
+    private ChainMessages() {
     }
 
     /** One of zeros means none. */
@@ -57,14 +57,14 @@ final class ChainEventMessages {
     }
 
     /** Without either of the two lnd takes no block for known. */
-    static Optional<BestBlock> known(BlockEpoch request) {
+    static Optional<Tip> known(BlockEpoch request) {
         Requests.refuse(request);
         Optional<Bytes32> hash = Requests.optional32("hash", request.getHash()).filter(h -> !h.equals(Bytes32.ZEROES));
-        return request.getHeight() == 0 ? Optional.empty() : hash.map(given -> new BestBlock(
+        return request.getHeight() == 0 ? Optional.empty() : hash.map(given -> new Tip(
                 Requests.within("height", Integer.toUnsignedLong(request.getHeight()), 1, Integer.MAX_VALUE), given));
     }
 
-    static BlockEpoch block(BestBlock block) {
+    static BlockEpoch block(Tip block) {
         return BlockEpoch.newBuilder().setHash(Messages.bytes(block.hash())).setHeight(block.height()).build();
     }
 }

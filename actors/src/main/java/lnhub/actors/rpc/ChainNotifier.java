@@ -9,7 +9,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.ChainEventApi;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.chain.Block;
@@ -23,8 +22,13 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
-/** Looks for the transactions that programs wait for. One reader follows the chain for all, from the first on. */
-public final class ChainLookout implements ChainEventApi {
+/**
+ * Notifies clients of confirmations and spends. Each stream sends the transaction's place in the chain, an empty update
+ * when a reorganisation removes it, and then its next place. One reader follows the chain for all streams.
+ */
+public final class ChainNotifier {
+    /** A stream ends at this depth: no reorganisation has ever gone so deep. */
+    static final int FINAL_DEPTH = 144;
     /** Two weeks. */
     static final int MOST_MISSED = 2_016;
 
@@ -34,9 +38,16 @@ public final class ChainLookout implements ChainEventApi {
     private boolean follows;
     private int height;
 
-    public ChainLookout(ApiServices services) {
+    public ChainNotifier(ApiServices services) {
         this.services = services;
         this.missed = new MissedBlocks(services.chain().blocks());
+    }
+
+    /**
+     * @param input that spends the output; 0 when no output was asked for
+     * @param index of the transaction in its block
+     */
+    public record Place(ChainTransaction transaction, int input, int height, Bytes32 blockHash, int index) {
     }
 
     private final class Follower implements BlockListener {
@@ -73,7 +84,11 @@ public final class ChainLookout implements ChainEventApi {
         return height;
     }
 
-    @Override
+    /**
+     * @param txid empty: the first transaction that pays to {@code script}
+     * @param script empty: any
+     * @param from height of the first block that may have it
+     */
     public Subscription confirmed(Optional<Bytes32> txid, Bytes script, int confirmations, int from,
             Updates<Optional<Place>> updates) {
         Refusals.check(txid.isPresent() || !script.isEmpty(), "an output script must be provided");
@@ -87,7 +102,10 @@ public final class ChainLookout implements ChainEventApi {
         return transaction.outputs().stream().anyMatch(output -> output.scriptPubkey().equals(script));
     }
 
-    @Override
+    /**
+     * @param outPoint empty: the first output with {@code script}, which must then be P2WPKH or P2WSH
+     * @param from height of the first block that may have the spend
+     */
     public Subscription spent(Optional<OutPoint> outPoint, Bytes script, int from,
             Updates<Optional<Place>> updates) {
         Refusals.check(outPoint.isPresent() || isP2wpkh(script) || isP2wsh(script), "an outpoint must be provided,"

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.api.ChainEventApi;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.Unspent;
+import lnhub.actors.rpc.ChainNotifier.Place;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.OutPoint;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs that wait for transactions: missed, to come, and taken back. */
-class ChainLookoutTest {
+class ChainNotifierStreamsTest {
     private static final int TIP = FakeChain.HEIGHT;
     private static final OutPoint SPENT = new OutPoint(TestStates.bytes32(40), 1);
     private static final Bytes KEY = Bytes.fromHex("02" + "11".repeat(32));
@@ -39,8 +39,8 @@ class ChainLookoutTest {
     @TempDir
     Path folder;
     private TestHub hub;
-    private ChainEventApi events;
-    private final RecordedUpdates<Optional<ChainEventApi.Place>> heard = new RecordedUpdates<>();
+    private ChainNotifier events;
+    private final RecordedUpdates<Optional<ChainNotifier.Place>> heard = new RecordedUpdates<>();
 
     @BeforeEach
     void start() throws SQLException {
@@ -57,8 +57,8 @@ class ChainLookoutTest {
         return new Block(height, TestStates.bytes32(hash), TestStates.bytes32(1), 0, List.of(transactions));
     }
 
-    private static Optional<ChainEventApi.Place> place(int input, int height, Bytes32 block, int index) {
-        return Optional.of(new ChainEventApi.Place(WANTED, input, height, block, index));
+    private static Optional<ChainNotifier.Place> place(int input, int height, Bytes32 block, int index) {
+        return Optional.of(new ChainNotifier.Place(WANTED, input, height, block, index));
     }
 
     @Test
@@ -86,7 +86,7 @@ class ChainLookoutTest {
     @Test
     void aSpendIsFoundByItsOutputOrByItsScript() throws Exception {
         hub.chain.with(TIP - 2, WANTED);
-        Optional<ChainEventApi.Place> there = place(1, TIP - 2, FakeChain.tipAt(TIP - 2).hash(), 0);
+        Optional<ChainNotifier.Place> there = place(1, TIP - 2, FakeChain.tipAt(TIP - 2).hash(), 0);
         events.spent(Optional.of(SPENT), Bytes.EMPTY, TIP - 9, heard);
         heard.expect(there);
         events.spent(Optional.empty(), SCRIPT, TIP - 9, heard);
@@ -102,7 +102,7 @@ class ChainLookoutTest {
         events.spent(Optional.of(SPENT), Bytes.EMPTY, 1, heard);
         hub.chain.follower.connected(block(TIP + 1, 50, WANTED));
         heard.expect(place(1, TIP + 1, TestStates.bytes32(50), 0));
-        for (int i = 2; i <= ChainEventApi.FINAL_DEPTH; i++) {
+        for (int i = 2; i <= ChainNotifier.FINAL_DEPTH; i++) {
             hub.chain.follower.connected(block(TIP + i, 51));
         }
         heard.expect(RecordedUpdates.END);
