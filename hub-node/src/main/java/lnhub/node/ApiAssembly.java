@@ -10,7 +10,6 @@ import lnhub.actors.fees.FeeCalls;
 import lnhub.actors.fees.Payer;
 import lnhub.actors.funding.FundingAddresses;
 import lnhub.actors.funding.FundingCalls;
-import lnhub.actors.funding.OpeningCalls;
 import lnhub.actors.funding.PsbtCalls;
 import lnhub.actors.funding.SpliceCalls;
 import lnhub.actors.node.NodeActors;
@@ -122,7 +121,7 @@ final class ApiAssembly implements AutoCloseable {
                 new SweepService(channels, feerates),
                 new SpliceService(new SpliceCalls(node, psbts)),
                 new BackupService(backups, streams),
-                new FundingService(new OpeningCalls(node), new FundingCalls(node, psbts, addresses),
+                new FundingService(new FundingCalls(node, psbts, addresses),
                         node.channels().acceptors(), feerates, streams),
                 new WalletService(wallet, walletCalls, feerates),
                 new TransactionService(wallet, walletCalls, transactions, feerates, streams),

@@ -1,17 +1,16 @@
 package lnhub.actors.acceptor;
 
 import akka.actor.typed.ActorRef;
-import lnhub.actors.api.AcceptorApi;
 import lnhub.protocol.units.Bytes32;
 
 /** What {@link AcceptorStream} is told. */
 public sealed interface AcceptorMessage {
 
     /** From any process of the node. */
-    record Question(AcceptorApi.Request request, ActorRef<Verdict> replyTo) implements AcceptorMessage {
+    record Question(AcceptorRequest request, ActorRef<Verdict> replyTo) implements AcceptorMessage {
     }
 
-    record Answered(AcceptorApi.Answer answer) implements AcceptorMessage {
+    record Answered(AcceptorResponse answer) implements AcceptorMessage {
     }
 
     /** To itself: the program has not answered in time. */

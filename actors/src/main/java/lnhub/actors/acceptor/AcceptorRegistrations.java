@@ -1,6 +1,5 @@
 package lnhub.actors.acceptor;
 
-import lnhub.actors.api.AcceptorApi;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.channel.FundeeTerms;
 
@@ -11,7 +10,7 @@ public final class AcceptorRegistrations {
 
     public static void register(KryoRegistry.Builder table) {
         table.message(800, FundeeTerms.class, 2);
-        table.message(801, AcceptorApi.Request.class, 2);
+        table.message(801, AcceptorRequest.class, 2);
         table.register(802, AcceptorMessage.Question.class, 1);
         table.message(803, Verdict.Accepted.class, 2);
         table.register(804, Verdict.Refused.class, 1);

@@ -13,8 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
-import lnhub.actors.api.AcceptorApi.Answer;
-import lnhub.actors.api.AcceptorApi.Request;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Updates;
 import lnhub.protocol.units.Bytes32;
@@ -31,7 +29,7 @@ final class AcceptorStream extends AbstractBehavior<AcceptorMessage> {
     /** A program that is wrong is so about every channel, and peers can ask for any number. */
     private static final int MAX_LOGGED = 10;
 
-    private final Updates<Request> program;
+    private final Updates<AcceptorRequest> program;
     private final AnswerCheck check;
     private final TimerScheduler<AcceptorMessage> timers;
     private final Map<Bytes32, AcceptorMessage.Question> waiting = new HashMap<>();
@@ -40,13 +38,13 @@ final class AcceptorStream extends AbstractBehavior<AcceptorMessage> {
     private boolean left;
     private int logged;
 
-    static Behavior<AcceptorMessage> create(Updates<Request> program, AnswerCheck check) {
+    static Behavior<AcceptorMessage> create(Updates<AcceptorRequest> program, AnswerCheck check) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers ->
                 new AcceptorStream(context, timers, program, check)));
     }
 
     private AcceptorStream(ActorContext<AcceptorMessage> context, TimerScheduler<AcceptorMessage> timers,
-            Updates<Request> program, AnswerCheck check) {
+            Updates<AcceptorRequest> program, AnswerCheck check) {
         super(context);
         this.program = program;
         this.check = check;
@@ -93,7 +91,7 @@ final class AcceptorStream extends AbstractBehavior<AcceptorMessage> {
         }
     }
 
-    private void answered(Answer answer) {
+    private void answered(AcceptorResponse answer) {
         overdue.remove(answer.id());
         AcceptorMessage.Question question = waiting.remove(answer.id());
         if (question != null) {
@@ -102,7 +100,7 @@ final class AcceptorStream extends AbstractBehavior<AcceptorMessage> {
         }
     }
 
-    private Verdict verdict(Answer answer, Request request) {
+    private Verdict verdict(AcceptorResponse answer, AcceptorRequest request) {
         Optional<String> objection = check.objection(answer, request);
         if (objection.isPresent()) {
             if (logged++ < MAX_LOGGED) {

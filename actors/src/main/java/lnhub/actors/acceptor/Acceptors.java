@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import lnhub.actors.api.AcceptorApi;
+import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.cluster.ServiceKeys;
 import lnhub.protocol.channel.limits.ChannelPolicy;
@@ -27,7 +27,7 @@ import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.OpenChannel;
 
 /** All programs that decide on channels, in all processes of the node. For all threads; never blocks. */
-public final class Acceptors implements AcceptorApi {
+public final class Acceptors {
     static final ServiceKey<AcceptorMessage> KEY = ServiceKeys.named("channel-acceptors");
     /** As with lnd. */
     static final Duration ANSWER_WITHIN = Duration.ofSeconds(15);
@@ -65,21 +65,26 @@ public final class Acceptors implements AcceptorApi {
         });
     }
 
-    @Override
-    public Acceptor accept(Updates<Request> requests) {
-        ActorRef<AcceptorMessage> program = system.systemActorOf(AcceptorStream.create(requests, check),
-                "channel-acceptor-" + programs.incrementAndGet(), Props.empty());
-        return new Acceptor() {
-            @Override
-            public void answer(Answer answer) {
-                program.tell(new AcceptorMessage.Answered(answer));
-            }
+    /**
+     * Registers a client. Soon after, it is asked about every channel that a peer opens in any process of the node.
+     * Each client must accept, and one that does not answer in time refuses.
+     */
+    public Acceptor accept(Updates<AcceptorRequest> requests) {
+        return new Acceptor(system.systemActorOf(AcceptorStream.create(requests, check),
+                "channel-acceptor-" + programs.incrementAndGet(), Props.empty()));
+    }
 
-            @Override
-            public void cancel() {
-                program.tell(new AcceptorMessage.Left());
-            }
-        };
+    /** One client, for all threads. Cancelling it refuses the channels that wait for it. */
+    public record Acceptor(ActorRef<AcceptorMessage> stream) implements Subscription {
+        /** Ignored when no channel waits for it. */
+        public void answer(AcceptorResponse response) {
+            stream.tell(new AcceptorMessage.Answered(response));
+        }
+
+        @Override
+        public void cancel() {
+            stream.tell(new AcceptorMessage.Left());
+        }
     }
 
     /** What all of them say together; accepted at once when there is none. */
@@ -92,7 +97,7 @@ public final class Acceptors implements AcceptorApi {
             waiting.decrementAndGet();
             return CompletableFuture.completedStage(new Verdict.Refused("too many others want to open a channel"));
         }
-        Request request = request(peer, message);
+        AcceptorRequest request = request(peer, message);
         List<CompletableFuture<Verdict>> answers = asked.stream().map(program -> ask(program, request)).toList();
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)).thenApply(done -> {
             waiting.decrementAndGet();
@@ -100,19 +105,19 @@ public final class Acceptors implements AcceptorApi {
         });
     }
 
-    private CompletableFuture<Verdict> ask(ActorRef<AcceptorMessage> program, Request request) {
+    private CompletableFuture<Verdict> ask(ActorRef<AcceptorMessage> program, AcceptorRequest request) {
         return AskPattern.<AcceptorMessage, Verdict>ask(program, replyTo ->
                 new AcceptorMessage.Question(request, replyTo), HEARD_WITHIN, system.scheduler())
                 .exceptionally(silent -> Verdict.REJECTED).toCompletableFuture();
     }
 
     /** Of a fixed size, whatever the peer has added to its message. */
-    private static Request request(PublicKey peer, OpenChannel open) {
+    private static AcceptorRequest request(PublicKey peer, OpenChannel open) {
         Features type = ChannelTlvs.channelType(open.tlvs()).orElse(Features.EMPTY);
-        return new Request(peer, open.chainHash(), open.temporaryChannelId(), open.fundingSat(), open.pushMsat(),
-                open.dustLimitSat(), open.maxHtlcValueInFlightMsat(), open.channelReserveSat(), open.htlcMinimumMsat(),
-                open.feeratePerKw(), open.toSelfDelay(), open.maxAcceptedHtlcs(), open.channelFlags(),
-                type.supports(Features.ANCHORS), type.supports(Features.ZEROCONF),
+        return new AcceptorRequest(peer, open.chainHash(), open.temporaryChannelId(), open.fundingSat(),
+                open.pushMsat(), open.dustLimitSat(), open.maxHtlcValueInFlightMsat(), open.channelReserveSat(),
+                open.htlcMinimumMsat(), open.feeratePerKw(), open.toSelfDelay(), open.maxAcceptedHtlcs(),
+                open.channelFlags(), type.supports(Features.ANCHORS), type.supports(Features.ZEROCONF),
                 type.supports(Features.SCID_ALIAS), type.supports(Features.ZERO_FEE_COMMITMENTS));
     }
 }

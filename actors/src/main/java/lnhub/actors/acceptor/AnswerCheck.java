@@ -2,8 +2,6 @@ package lnhub.actors.acceptor;
 
 import java.util.Optional;
 import java.util.function.Function;
-import lnhub.actors.api.AcceptorApi.Answer;
-import lnhub.actors.api.AcceptorApi.Request;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
@@ -18,7 +16,7 @@ record AnswerCheck(ChannelPolicy policy, Function<String, Bytes> scriptOf) {
     private static final int MAX_ERROR = 500;
 
     /** What is wrong with it; such an answer refuses the channel, as with lnd. */
-    Optional<String> objection(Answer answer, Request request) {
+    Optional<String> objection(AcceptorResponse answer, AcceptorRequest request) {
         if (answer.error().length() > MAX_ERROR) {
             return Optional.of("error must be at most " + MAX_ERROR + " characters long, and has "
                     + answer.error().length());

@@ -13,13 +13,11 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.FundingApi.Batch;
-import lnhub.actors.api.OpenChannel;
 import lnhub.actors.api.Refused;
+import lnhub.actors.funding.FundingCalls.Batch;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.services.ApiServices;
@@ -82,7 +80,7 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
     private enum Phase { NEGOTIATING, FUNDING, AGREEING, PUBLISHING, FAILED }
 
     private static final class Part {
-        private final OpenChannel request;
+        private final OpenOrder order;
         private Optional<Outcome.FundingWanted> wanted = Optional.empty();
         private boolean agreed;
         /** It may have recorded a funding that it cannot publish, and would wait for that for ever. */
@@ -90,8 +88,8 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
         /** Nothing has begun, or it has come to nothing by itself. */
         private boolean idle = true;
 
-        private Part(OpenChannel request) {
-            this.request = request;
+        private Part(OpenOrder order) {
+            this.order = order;
         }
     }
 
@@ -140,7 +138,7 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
     }
 
     private RecipientRef<PeerCommand> peer(int part) {
-        return services.channels().peers().apply(parts.get(part).request.nodeId());
+        return services.channels().peers().apply(parts.get(part).order.peer());
     }
 
     private void tell(Part part, Command command) {
@@ -188,7 +186,7 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
     private void open(Found found) {
         Part part = parts.get(found.part);
         if (found.failure != null || !found.status.connected()) {
-            fail("peer " + part.request.nodeId() + " is not online");
+            fail("peer " + part.order.peer() + " is not online");
             return;
         }
         ActorRef<Message> self = getContext().getSelf();
@@ -196,9 +194,9 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
             self.tell(new Told(found.part, outcome));
             return Behaviors.same();
         }));
-        OpeningPlan plan = new OpeningPlan(part.request.capacitySat(), OptionalInt.empty(), Optional.empty());
         part.idle = false;
-        peer(found.part).tell(new PeerCommand.OpenUnfunded(plan.open(services, part.request, found.status, outcomes)));
+        peer(found.part).tell(new PeerCommand.OpenUnfunded(
+                part.order.toPeer(part.order.request(), services, found.status, outcomes)));
     }
 
     private void told(int index, Part part, Outcome outcome) {
@@ -213,7 +211,7 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
             case Outcome.Refused refused when phase == Phase.PUBLISHING -> look();
             case Outcome.Refused refused -> {
                 part.idle = part.wanted.isEmpty();
-                fail("channel with " + part.request.nodeId() + ": " + refused.reason());
+                fail("channel with " + part.order.peer() + ": " + refused.reason());
             }
             // Without the transaction it cannot open, and with it a refusal is not believed either.
             case Outcome.Uncertain lost -> told(index, part, new Outcome.Refused(lost.reason()));
@@ -333,7 +331,7 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
             // The database may have lost that it was published: the others would be paid for, and forgotten for good.
             answer.completeExceptionally(uncertain());
         } else if (state instanceof Closed) {
-            fail("the channel with " + parts.getLast().request.nodeId() + " was not agreed upon");
+            fail("the channel with " + parts.getLast().order.peer() + " was not agreed upon");
         } else {
             // If the transaction is still on its way to the channel, it must not find it waiting.
             withdrawn = true;

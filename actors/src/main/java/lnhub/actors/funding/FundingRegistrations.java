@@ -1,6 +1,5 @@
 package lnhub.actors.funding;
 
-import lnhub.actors.api.FundingApi.Step;
 import lnhub.persistence.kryo.KryoRegistry;
 
 /** 852 to 856: what a process does not know of channels that programs fund it asks the others. */
@@ -11,8 +10,8 @@ public final class FundingRegistrations {
     public static void register(KryoRegistry.Builder table) {
         table.register(852, StepMessage.Ask.class, 1);
         table.register(853, StepMessage.Answer.class, 1);
-        table.register(854, Step.Verify.class, 1);
-        table.register(855, Step.Finalise.class, 1);
-        table.register(856, Step.Cancel.class, 1);
+        table.register(854, FundingStep.Verify.class, 1);
+        table.register(855, FundingStep.Finalise.class, 1);
+        table.register(856, FundingStep.Cancel.class, 1);
     }
 }

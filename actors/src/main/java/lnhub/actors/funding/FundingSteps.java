@@ -16,7 +16,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import lnhub.actors.api.FundingApi.Step;
 import lnhub.actors.api.Refused;
 import lnhub.actors.cluster.ServiceKeys;
 import lnhub.actors.funding.StepMessage.Answer;
@@ -82,7 +81,7 @@ final class FundingSteps {
         here.remove(id, stream);
     }
 
-    CompletionStage<Void> tell(Bytes32 id, Step step) {
+    CompletionStage<Void> tell(Bytes32 id, FundingStep step) {
         return ask(self, id, step).thenCompose(answer -> answer.equals(Answer.UNKNOWN) ? elsewhere(id, step)
                 : CompletableFuture.completedFuture(answer)).thenAccept(answer -> {
                     if (!answer.refusal().isEmpty()) {
@@ -91,12 +90,12 @@ final class FundingSteps {
                 });
     }
 
-    private CompletionStage<Answer> ask(ActorRef<StepMessage> process, Bytes32 id, Step step) {
+    private CompletionStage<Answer> ask(ActorRef<StepMessage> process, Bytes32 id, FundingStep step) {
         return AskPattern.<StepMessage, Answer>ask(process, replyTo -> new StepMessage.Ask(id, step, replyTo),
                 ANSWER_WITHIN, system.scheduler()).exceptionally(silence -> Answer.SILENCE);
     }
 
-    private CompletionStage<Answer> elsewhere(Bytes32 id, Step step) {
+    private CompletionStage<Answer> elsewhere(Bytes32 id, FundingStep step) {
         List<CompletableFuture<Answer>> asked = processes.stream()
                 .filter(process -> process.path().address().hasGlobalScope())
                 .map(process -> ask(process, id, step).toCompletableFuture()).toList();

@@ -10,10 +10,6 @@ import akka.actor.typed.javadsl.Receive;
 import java.time.Duration;
 import java.util.Optional;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.FundingApi.Step;
-import lnhub.actors.api.OpenChannel;
-import lnhub.actors.api.OpenUpdate;
-import lnhub.actors.api.OpeningApi.Wishes;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Updates;
 import lnhub.actors.directory.ClosingTransactions;
@@ -29,14 +25,12 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
-import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.transactions.ShutdownScript;
-import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ChannelRef;
 
 /** Opens one channel and tells how that goes on. Once the peer has signed, the opening goes on without it. */
 final class OpenStream extends AbstractBehavior<OpenStream.Message> {
-    private static final long MAX_FEE = 0xFFFF_FFFFL;
     /** A channel gives up by itself, and says so, long before. */
     private static final Duration ANSWER_WITHIN = Duration.ofMinutes(10);
     /** Longer than a move takes, which may drop the question. */
@@ -51,7 +45,7 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
     private record Status(PeerCommand.Status status) implements Message {
     }
 
-    private record Planned(OpeningPlan plan, PeerCommand.Status peer) implements Message {
+    private record Planned(ChannelRef ref, OpenRequest request, PeerCommand.Status peer) implements Message {
     }
 
     private record NotPossible(Throwable reason) implements Message {
@@ -73,15 +67,14 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
     }
 
     /** What a program does that funds the channel. */
-    record Stepped(Step step, ActorRef<StepMessage.Answer> replyTo) implements Message {
+    record Stepped(FundingStep step, ActorRef<StepMessage.Answer> replyTo) implements Message {
     }
 
     private record MayPublish(Boolean so, Throwable failure) implements Message {
     }
 
     private final ApiServices services;
-    private final OpenChannel request;
-    private final Wishes wishes;
+    private final OpenOrder order;
     private final UpdateStream<OpenUpdate> feed;
     private Optional<ChannelFollower> follower = Optional.empty();
     /** Whether the peer's entity was told to open it. */
@@ -91,74 +84,39 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
     private final Optional<OutsideFunding> outside;
     private boolean left;
 
-    static Behavior<Message> create(ApiServices services, OpenChannel request, Wishes wishes,
+    /** @param outside funds it in place of the wallet; the order has then been checked */
+    static Behavior<Message> create(ApiServices services, OpenOrder order, Optional<OutsideFunding> outside,
             Updates<OpenUpdate> updates) {
-        return create(services, request, wishes, Optional.empty(), updates);
-    }
-
-    /** @param outside pays for it in place of the wallet */
-    static Behavior<Message> create(ApiServices services, OpenChannel request, OutsideFunding outside,
-            Updates<OpenUpdate> updates) {
-        return create(services, request, Wishes.NONE, Optional.of(outside), updates);
-    }
-
-    private static Behavior<Message> create(ApiServices services, OpenChannel request, Wishes wishes,
-            Optional<OutsideFunding> outside, Updates<OpenUpdate> updates) {
         return Behaviors.setup(context -> {
             UpdateStream<OpenUpdate> feed = new UpdateStream<>(updates);
             try {
-                check(services, request, wishes);
                 if (outside.isEmpty()) {
-                    ChosenFeerate.checkKnown(request.feeratePerKw(), services.chain().view());
+                    order.check(services);
+                    ChosenFeerate.checkKnown(order.request().feeratePerKw(), services.chain().view());
                 }
             } catch (Refused refused) {
-                outside.ifPresent(OutsideFunding::stop);
                 feed.failed(refused);
                 return Behaviors.stopped();
             }
             return Behaviors.withTimers(timers -> {
                 timers.startSingleTimer(new TooLate(), ANSWER_WITHIN);
                 timers.startTimerWithFixedDelay(new Look(), ChannelFollower.POLL_EVERY);
-                return new OpenStream(context, services, request, wishes, outside, feed);
+                return new OpenStream(context, services, order, outside, feed);
             });
         });
     }
 
-    private OpenStream(ActorContext<Message> context, ApiServices services, OpenChannel request, Wishes wishes,
+    private OpenStream(ActorContext<Message> context, ApiServices services, OpenOrder order,
             Optional<OutsideFunding> outside, UpdateStream<OpenUpdate> feed) {
         super(context);
         this.outside = outside;
         this.services = services;
-        this.request = request;
-        this.wishes = wishes;
+        this.order = order;
         this.feed = feed;
-        context.ask(PeerCommand.Status.class, services.channels().peers().apply(request.nodeId()), PEER_WITHIN,
+        context.ask(PeerCommand.Status.class, services.channels().peers().apply(order.peer()), PEER_WITHIN,
                 PeerCommand.Query::new, (status, silence) -> silence == null ? new Status(status)
-                        : new NotPossible(Refusals.unavailable("the process that has peer " + request.nodeId()
+                        : new NotPossible(Refusals.unavailable("the process that has peer " + order.peer()
                                 + " does not answer, and nothing was opened: try again")));
-    }
-
-    /** @throws Refused naming what is allowed */
-    static void check(ApiServices services, OpenChannel request, Wishes wishes) {
-        ChannelPolicy policy = services.facts().channelPolicy();
-        Refusals.check(!request.nodeId().equals(services.facts().nodeId()), "a node has no channel with itself");
-        if (!wishes.all()) {
-            Refusals.within("the capacity in satoshi", request.capacitySat(), policy.minFundingSat(),
-                    policy.maxFundingSat());
-            Refusals.within("the amount pushed in millisatoshi", request.pushMsat(), 0, request.capacitySat() * 1000);
-        }
-        wishes.feeBaseMsat().ifPresent(msat -> Refusals.within("the base fee in millisatoshi", msat, 0, MAX_FEE));
-        wishes.feeProportionalMillionths().ifPresent(ppm ->
-                Refusals.within("the fee rate in millionths", ppm, 0, MAX_FEE));
-        Refusals.checkLabel(wishes.memo());
-        ChosenFeerate.check(request.feeratePerKw(), services.chain().view());
-        Refusals.check(request.remoteCsvDelay().isEmpty(), "the delay asked of the peer cannot be chosen for one "
-                + "channel: the node asks for " + policy.toSelfDelay() + " blocks");
-        request.closeAddress().ifPresent(address -> {
-            Bytes script = Refusals.read("close address", address, services.chain().wallet()::scriptOf);
-            Refusals.check(ShutdownScript.isAcceptable(script, true),
-                    "a channel can be closed to a segwit address only (BOLT 2, shutdown)");
-        });
     }
 
     @Override
@@ -209,26 +167,25 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
 
     private void plan(PeerCommand.Status status) {
         if (!status.connected()) {
-            feed.failed(Refusals.precondition("peer " + request.nodeId() + " is not online"));
+            feed.failed(Refusals.precondition("peer " + order.peer() + " is not online"));
             return;
         }
-        getContext().pipeToSelf(OpeningPlan.of(services, request, wishes), (plan, failure) -> failure == null
-                ? new Planned(plan, status) : new NotPossible(StageFailure.cause(failure)));
+        OpenPreparation preparation = new OpenPreparation(services, order);
+        getContext().pipeToSelf(preparation.run(), (request, failure) -> failure == null
+                ? new Planned(preparation.ref(), request, status) : new NotPossible(StageFailure.cause(failure)));
     }
 
     private void open(Planned planned) {
         asked = true;
-        OpeningPlan plan = planned.plan();
-        PeerCommand.Open open = plan.open(services, request, planned.peer(),
+        PeerCommand.Open open = order.toPeer(planned.request(), services, planned.peer(),
                 getContext().messageAdapter(Effect.Outcome.class, Told::new));
-        services.channels().peers().apply(request.nodeId()).tell(
-                outside.isPresent() ? new PeerCommand.OpenUnfunded(open)
-                        : plan.command(request.nodeId(), open, wishes.coins()));
+        services.channels().peers().apply(order.peer()).tell(outside.isPresent() ? new PeerCommand.OpenUnfunded(open)
+                : new PeerCommand.OpenFrom(planned.ref(), open, order.utxos()));
     }
 
     private void told(Effect.Outcome outcome) {
         switch (outcome) {
-            case Effect.Outcome.FundingPublished published when wishes.memo().isEmpty() ->
+            case Effect.Outcome.FundingPublished published when order.memo().isEmpty() ->
                     pending(published.funding());
             case Effect.Outcome.FundingPublished published -> label(published.funding());
             case Effect.Outcome.Ready ready -> ready();
@@ -254,7 +211,7 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
         }
     }
 
-    private StepMessage.Answer step(Step step) {
+    private StepMessage.Answer step(FundingStep step) {
         try {
             OutsideFunding program = outside.orElseThrow();
             Optional<Effect.Outcome.FundingWanted> channel = program.waiting();
@@ -289,7 +246,7 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
     /** Whoever hears of the channel finds its memo; but for the want of one it is not kept from anybody. */
     private void label(OutPoint published) {
         getContext().pipeToSelf(services.tables().ask(() ->
-                services.tables().labels().put(published.txid(), wishes.memo(), true)),
+                services.tables().labels().put(published.txid(), order.memo(), true)),
                 (written, failure) -> new Labelled(published));
     }
 

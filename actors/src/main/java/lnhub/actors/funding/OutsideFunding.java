@@ -3,10 +3,8 @@ package lnhub.actors.funding;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.FundingApi.Outside;
-import lnhub.actors.api.FundingApi.Step;
-import lnhub.actors.api.OpenUpdate;
 import lnhub.actors.chain.UnacceptableTransaction;
+import lnhub.actors.funding.FundingCalls.Outside;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
 import lnhub.actors.services.Refusals;
@@ -75,8 +73,8 @@ final class OutsideFunding {
      * @return what the channel is told now, if anything
      * @throws lnhub.actors.api.Refused when it cannot be done, or not yet
      */
-    Optional<Command> step(Step step) {
-        if (step instanceof Step.Cancel && !over) {
+    Optional<Command> step(FundingStep step) {
+        if (step instanceof FundingStep.Cancel && !over) {
             over = true;
             return wanted.map(channel -> new Command.GiveUpOpening("the operator has given it up"));
         }
@@ -87,14 +85,14 @@ final class OutsideFunding {
         if (wanted.isEmpty()) {
             throw Refusals.precondition("the peer has not accepted the channel yet");
         }
-        return step instanceof Step.Verify verify ? verify(verify) : finalise((Step.Finalise) step);
+        return step instanceof FundingStep.Verify verify ? verify(verify) : finalise((FundingStep.Finalise) step);
     }
 
     private TransactionOutput output() {
         return wanted.map(channel -> new TransactionOutput(channel.amountSat(), channel.script())).orElseThrow();
     }
 
-    private Optional<Command> verify(Step.Verify verify) {
+    private Optional<Command> verify(FundingStep.Verify verify) {
         Refusals.check(!verify.last() || !request.publish(), "cannot set skip_finalize for a channel that did not set"
                 + " no_publish");
         Psbt psbt = PsbtTemplate.parse(verify.psbt());
@@ -116,7 +114,7 @@ final class OutsideFunding {
         return Optional.of(given(Bytes.EMPTY, transaction.txid(), transaction.outputs()));
     }
 
-    private Optional<Command> finalise(Step.Finalise finalise) {
+    private Optional<Command> finalise(FundingStep.Finalise finalise) {
         UnsignedTransaction agreed = verified.orElseThrow(() ->
                 Refusals.precondition("the funding transaction must be verified before it is signed"));
         Bytes raw = finalise.transaction().orElseGet(() -> Refusals.read("the PSBT",

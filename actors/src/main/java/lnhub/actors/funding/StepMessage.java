@@ -2,7 +2,6 @@ package lnhub.actors.funding;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.receptionist.Receptionist;
-import lnhub.actors.api.FundingApi.Step;
 import lnhub.actors.api.Refused;
 import lnhub.protocol.units.Bytes32;
 
@@ -10,7 +9,7 @@ import lnhub.protocol.units.Bytes32;
 sealed interface StepMessage {
 
     /** From any process of the node. */
-    record Ask(Bytes32 id, Step step, ActorRef<Answer> replyTo) implements StepMessage {
+    record Ask(Bytes32 id, FundingStep step, ActorRef<Answer> replyTo) implements StepMessage {
     }
 
     record Processes(Receptionist.Listing listing) implements StepMessage {

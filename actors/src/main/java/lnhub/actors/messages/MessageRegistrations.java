@@ -22,7 +22,8 @@ public final class MessageRegistrations {
         table.with(MessageRegistrations::channelMessages).with(MessageRegistrations::fromPeerAndOperator)
                 .with(MessageRegistrations::fromChain).with(MessageRegistrations::fromOtherChannels)
                 .with(MessageRegistrations::outcomes).with(MessageRegistrations::peerMessages)
-                .with(MessageRegistrations::connectionMessages).with(MessageRegistrations::splicing);
+                .with(MessageRegistrations::connectionMessages).with(MessageRegistrations::splicing)
+                .with(OpenRegistrations::register);
         table.register(690, ChannelCommand.Tick.class, 1);
     }
 
@@ -49,7 +50,6 @@ public final class MessageRegistrations {
         table.register(612, Command.Connected.class, 1);
         table.register(613, Command.Disconnected.class, 1);
         table.message(614, Command.PeerFeatures.class, 2);
-        table.message(615, Command.Open.class, 3);
         table.message(616, Command.Accept.class, 2);
         table.message(617, Command.Close.class, 4);
         table.register(618, Command.DeclareLost.class, 1);
@@ -132,7 +132,6 @@ public final class MessageRegistrations {
         table.register(665, PeerCommand.Unrouted.class, 1);
         table.register(666, PeerCommand.Failed.class, 1);
         table.register(667, PeerCommand.Connect.class, 1);
-        table.message(668, PeerCommand.Open.class, 3);
         table.register(669, PeerCommand.Query.class, 1);
         table.register(670, PeerCommand.Status.class, 1);
         table.register(671, PeerCommand.Answer.Done.class, 1);

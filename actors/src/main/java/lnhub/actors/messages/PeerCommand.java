@@ -4,11 +4,11 @@ import akka.actor.typed.ActorRef;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import lnhub.actors.acceptor.Verdict;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -74,29 +74,22 @@ public sealed interface PeerCommand {
      * The operator wants a channel. Outcomes go to {@code replyTo} as they come.
      *
      * @param anchors whether it may have option_anchors
-     * @param feeratePerKw of the funding transaction; empty: as the chain estimates
-     * @param aliasOnly as in {@link Command.Open}, and so is {@code zeroConf}
      * @param zeroFee whether it may have zero-fee commitments, which are then preferred
+     * @param closeAddress empty: the wallet's
      */
-    record Open(long fundingSat, long pushMsat, boolean announce, boolean anchors, Optional<String> closeAddress,
-            ActorRef<Effect.Outcome> replyTo, OptionalInt feeratePerKw, boolean aliasOnly, boolean zeroConf,
-            boolean zeroFee) implements PeerCommand {
-        public Open(long fundingSat, long pushMsat, boolean announce, boolean anchors, Optional<String> closeAddress,
-                ActorRef<Effect.Outcome> replyTo, OptionalInt feeratePerKw) {
-            this(fundingSat, pushMsat, announce, anchors, closeAddress, replyTo, feeratePerKw, false, false, false);
-        }
-
+    record Open(OpenRequest request, boolean anchors, boolean zeroFee, Optional<String> closeAddress,
+            ActorRef<Effect.Outcome> replyTo) implements PeerCommand {
         public Open(long fundingSat, long pushMsat, boolean announce, boolean anchors, Optional<String> closeAddress,
                 ActorRef<Effect.Outcome> replyTo) {
-            this(fundingSat, pushMsat, announce, anchors, closeAddress, replyTo, OptionalInt.empty());
+            this(new OpenRequest(fundingSat, pushMsat, announce), anchors, false, closeAddress, replyTo);
         }
     }
 
-    /** The same, under a name that whoever asks has chosen at random: something is stored for it already. */
+    /** Only the previous release sends it: {@link OpenFrom} with any UTXOs. */
     record OpenAs(ChannelRef ref, Open open) implements PeerCommand {
     }
 
-    /** The same, paid for by coins that the operator has chosen. */
+    /** The wallet funds it. @param ref chosen at random by the sender, who may have stored a policy under it */
     record OpenFrom(ChannelRef ref, Open open, CoinChoice coins) implements PeerCommand {
     }
 

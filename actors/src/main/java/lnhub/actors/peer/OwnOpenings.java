@@ -111,7 +111,8 @@ final class OwnOpenings {
         if (!open.zeroFee()) {
             return CompletableFuture.completedStage(Optional.of("they were not asked for"));
         }
-        return connection.get().map(over -> services.zeroFee().obstacle(over, unfunded ? 0 : open.fundingSat()))
+        long fundingSat = unfunded ? 0 : open.request().fundingSat();
+        return connection.get().map(over -> services.zeroFee().obstacle(over, fundingSat))
                 .orElseGet(() -> CompletableFuture.completedStage(Optional.of(NOT_CONNECTED)));
     }
 

@@ -323,8 +323,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         Bytes32 temporaryId = services.random().get();
         ownOpenings.begun(ref);
         start(temporaryId, ref, Optional.of(open.replyTo()), open.closeAddress().isPresent());
-        Command.Open order = new Command.Open(ref, nodeId, temporaryId, open.fundingSat(), open.pushMsat(),
-                open.announce(), format, script, open.feeratePerKw(), open.aliasOnly(), open.zeroConf());
+        Command.Open order = new Command.Open(ref, nodeId, temporaryId, open.request(), format, script);
         channel(ref, new ChannelCommand.Ask(prepared.order(order), open.replyTo()));
     }
 

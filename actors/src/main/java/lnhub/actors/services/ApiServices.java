@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import lnhub.actors.api.AcceptorApi;
+import lnhub.actors.acceptor.Acceptors;
 import lnhub.actors.api.ExperienceApi;
 import lnhub.actors.api.Invoice;
 import lnhub.actors.api.LedgerApi;
@@ -80,7 +80,7 @@ public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables,
     public record Channels(NodeChannels all, AllMembers members, ClosingListeners closingListeners,
             Function<ChannelRef, RecipientRef<ChannelCommand>> entities,
             Function<PublicKey, RecipientRef<PeerCommand>> peers, Function<ChannelRef, ChannelPublicKeys> keys,
-            BooleanSupplier awake, AcceptorApi acceptors, SavedSplices savedSplices) {
+            BooleanSupplier awake, Acceptors acceptors, SavedSplices savedSplices) {
     }
 
     /** The chain, and the money on it. @param view heights and fee rates as they were heard of last */

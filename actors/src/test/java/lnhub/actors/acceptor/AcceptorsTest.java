@@ -11,9 +11,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.api.AcceptorApi.Acceptor;
-import lnhub.actors.api.AcceptorApi.Answer;
-import lnhub.actors.api.AcceptorApi.Request;
+import lnhub.actors.acceptor.Acceptors.Acceptor;
 import lnhub.actors.api.Updates;
 import lnhub.actors.cluster.TestMember;
 import lnhub.actors.rpc.FakeWallet;
@@ -46,8 +44,8 @@ class AcceptorsTest {
     private int peers;
 
     /** What a program was asked. */
-    private static final class Program implements Updates<Request> {
-        private final BlockingQueue<Request> asked = new LinkedBlockingQueue<>();
+    private static final class Program implements Updates<AcceptorRequest> {
+        private final BlockingQueue<AcceptorRequest> asked = new LinkedBlockingQueue<>();
         private final CompletableFuture<Throwable> end = new CompletableFuture<>();
         private final Acceptor acceptor;
 
@@ -56,7 +54,7 @@ class AcceptorsTest {
         }
 
         @Override
-        public void next(Request request) {
+        public void next(AcceptorRequest request) {
             asked.add(request);
         }
 
@@ -72,11 +70,11 @@ class AcceptorsTest {
 
         /** To the question about this channel; others came before. */
         void answer(Bytes32 id, boolean accept, String error, FundeeTerms terms) throws InterruptedException {
-            Request request = asked.poll(60, TimeUnit.SECONDS);
+            AcceptorRequest request = asked.poll(60, TimeUnit.SECONDS);
             while (!request.id().equals(id)) {
                 request = asked.poll(60, TimeUnit.SECONDS);
             }
-            acceptor.answer(new Answer(id, accept, error, Optional.empty(), terms));
+            acceptor.answer(new AcceptorResponse(id, accept, error, Optional.empty(), terms));
         }
     }
 

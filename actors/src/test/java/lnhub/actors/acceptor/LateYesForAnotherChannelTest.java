@@ -6,8 +6,6 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.util.Optional;
-import lnhub.actors.api.AcceptorApi.Answer;
-import lnhub.actors.api.AcceptorApi.Request;
 import lnhub.actors.api.Updates;
 import lnhub.actors.cluster.TestMember;
 import lnhub.actors.rpc.FakeWallet;
@@ -43,19 +41,19 @@ class LateYesForAnotherChannelTest {
         }
     }
 
-    private static Request request(PublicKey peer, long fundingSat) {
-        return new Request(peer, Bytes32.ZEROES, ID, fundingSat, 0, 354, 100_000_000, 1_000, 1, 1_000, 144, 30, 1,
-                true, false, false, false);
+    private static AcceptorRequest request(PublicKey peer, long fundingSat) {
+        return new AcceptorRequest(peer, Bytes32.ZEROES, ID, fundingSat, 0, 354, 100_000_000, 1_000, 1, 1_000, 144, 30,
+                1, true, false, false, false);
     }
 
     private static AcceptorMessage answered(boolean accept) {
         return new AcceptorMessage.Answered(
-                new Answer(ID, accept, "", Optional.empty(), FundeeTerms.AS_ALWAYS));
+                new AcceptorResponse(ID, accept, "", Optional.empty(), FundeeTerms.AS_ALWAYS));
     }
 
-    private static final class SlowProgram implements Updates<Request> {
+    private static final class SlowProgram implements Updates<AcceptorRequest> {
         @Override
-        public void next(Request request) {
+        public void next(AcceptorRequest request) {
         }
 
         @Override

@@ -44,7 +44,7 @@ class OpeningWithoutAnchorsTest extends PeerFixture {
         peer.tell(new PeerCommand.Open(2_000_000, 0, true, true, Optional.empty(), operator.ref()));
 
         assertThat(firstOrder()).isInstanceOfSatisfying(Command.Open.class, open ->
-                assertThat(open.fundingSat()).as("the first channel that is begun").isEqualTo(2_000_000));
+                assertThat(open.request().fundingSat()).as("the first channel that is begun").isEqualTo(2_000_000));
         for (PeerCommand order : orders) {
             assertThat(operator.receiveMessage(SOON)).as("the answer to %s", order).isInstanceOfSatisfying(
                     Effect.Outcome.Refused.class, refused ->

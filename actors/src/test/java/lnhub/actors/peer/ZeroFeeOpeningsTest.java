@@ -6,7 +6,6 @@ import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import lnhub.actors.chain.Wallet;
@@ -15,6 +14,7 @@ import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.rpc.TestStates;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelTlvs;
@@ -65,9 +65,9 @@ class ZeroFeeOpeningsTest extends PeerFixture {
                 InitMessages.offered(ours.equals("on"))),
                 new PeerCommand.Address("127.0.0.1", 9735), true));
         TestProbe<Effect.Outcome> operator = kit.createTestProbe();
-        PeerCommand.Open open = new PeerCommand.Open(FUNDING_SAT, 0, true,
-                demanded != CommitmentFormat.ZERO_FEE && features.supports(Features.ANCHORS), Optional.empty(),
-                operator.ref(), OptionalInt.empty(), false, false, demanded != CommitmentFormat.ANCHORS);
+        PeerCommand.Open open = new PeerCommand.Open(new OpenRequest(FUNDING_SAT, 0, true),
+                demanded != CommitmentFormat.ZERO_FEE && features.supports(Features.ANCHORS),
+                demanded != CommitmentFormat.ANCHORS, Optional.empty(), operator.ref());
 
         peer.tell(psbt ? new PeerCommand.OpenUnfunded(open) : open);
 

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import lnhub.actors.api.FundingApi;
-import lnhub.actors.api.OpenChannel;
 import lnhub.actors.api.Refused;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.funding.FundingCalls;
+import lnhub.actors.funding.OpenOrder;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.services.Errand;
@@ -26,6 +26,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.psbt.Psbt;
 import lnhub.protocol.transactions.OutPoint;
@@ -87,13 +88,12 @@ class BatchOpeningTest {
         })));
     }
 
-    private static OpenChannel open(int n) {
-        return new OpenChannel(TestStates.key(n + 1), n * 1_000_000L, 0, true, OptionalInt.empty(),
-                OptionalInt.empty(), Optional.empty());
+    private static OpenOrder open(int n) {
+        return new OpenOrder(TestStates.key(n + 1), new OpenRequest(n * 1_000_000L, 0, true));
     }
 
-    private static FundingApi.Batch batch(OpenChannel... channels) {
-        return new FundingApi.Batch(List.of(channels), OptionalInt.empty(), 1, "");
+    private static FundingCalls.Batch batch(OpenOrder... channels) {
+        return new FundingCalls.Batch(List.of(channels), OptionalInt.empty(), 1, "");
     }
 
     /** @return whom the peers' entities tell how it goes on */
@@ -104,7 +104,8 @@ class BatchOpeningTest {
                     Optional.empty(), false, Optional.of(Features.of(Features.ANCHORS)), 0, 0));
         }
         return Stream.generate(() -> hub.peer.expectMessageClass(PeerCommand.OpenUnfunded.class).open()).limit(2)
-                .sorted(Comparator.comparingLong(PeerCommand.Open::fundingSat)).map(PeerCommand.Open::replyTo).toList();
+                .sorted(Comparator.comparingLong(open -> open.request().fundingSat()))
+                .map(PeerCommand.Open::replyTo).toList();
     }
 
     private static Outcome wanted(int n) {
@@ -312,8 +313,8 @@ class BatchOpeningTest {
 
     @Test
     void aBatchIsBounded() {
-        FundingApi fundings = hub.fundingCalls;
-        OpenChannel[] many = new OpenChannel[51];
+        FundingCalls fundings = hub.fundingCalls;
+        OpenOrder[] many = new OpenOrder[51];
         Arrays.fill(many, open(1));
         assertThatThrownBy(() -> fundings.openBatch(batch(many))).isInstanceOf(Refused.class)
                 .hasMessageContaining("the number of channels must be 1 to 50, got 51");

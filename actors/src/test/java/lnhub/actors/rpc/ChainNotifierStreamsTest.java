@@ -11,7 +11,6 @@ import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.Unspent;
-import lnhub.actors.rpc.ChainNotifier.Place;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.transactions.OutPoint;

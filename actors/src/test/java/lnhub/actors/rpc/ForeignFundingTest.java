@@ -11,16 +11,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.OpenChannel;
-import lnhub.actors.api.OpenUpdate;
 import lnhub.actors.directory.DirectoryLog;
 import lnhub.actors.funding.CloseChannel;
 import lnhub.actors.funding.CloseUpdate;
+import lnhub.actors.funding.OpenOrder;
+import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.AwaitingReady;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.OutPoint;
@@ -139,11 +140,10 @@ class ForeignFundingTest {
     @Test
     void aStrangersChannelThatComesToNothingIsNotTakenForTheOneThatOpens() throws Exception {
         RecordedUpdates<OpenUpdate> opening = new RecordedUpdates<>();
-        hub.openings.open(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.empty(),
-                OptionalInt.empty(), Optional.empty()), opening);
+        hub.fundingCalls.open(new OpenOrder(TestStates.PEER, new OpenRequest(1_000_000, 0, true)), opening);
         hub.peer.expectMessageClass(PeerCommand.Query.class).replyTo().tell(new PeerCommand.Status(true,
                 Optional.empty(), false, Optional.of(Features.of(Features.ANCHORS)), 0, 0));
-        PeerCommand.Open open = hub.peer.expectMessageClass(PeerCommand.Open.class);
+        PeerCommand.Open open = hub.peer.expectMessageClass(PeerCommand.OpenFrom.class).open();
         hub.show(REAL, TestStates.awaitingReady(REAL));
         open.replyTo().tell(new Outcome.FundingPublished(FUNDING));
         opening.expect(new OpenUpdate.Pending(FUNDING));

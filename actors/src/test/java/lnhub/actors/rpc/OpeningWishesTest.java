@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import lnhub.actors.api.OpenChannel;
-import lnhub.actors.api.OpenUpdate;
-import lnhub.actors.api.OpeningApi.Wishes;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.funding.OpenOrder;
+import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.Effect.Outcome;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
@@ -24,9 +24,10 @@ import org.junit.jupiter.api.Test;
 class OpeningWishesTest extends HubFixture {
     private final RecordedUpdates<OpenUpdate> opening = new RecordedUpdates<>();
 
-    private void open(long capacitySat, long pushMsat, Wishes wishes) {
-        hub.openings.open(new OpenChannel(TestStates.PEER, capacitySat, pushMsat, true, OptionalInt.empty(),
-                OptionalInt.empty(), Optional.empty()), wishes, opening);
+    private void open(long capacitySat, long pushMsat, OptionalLong feeBaseMsat, String memo, CoinChoice utxos) {
+        hub.fundingCalls.open(new OpenOrder(TestStates.PEER, new OpenRequest(capacitySat, pushMsat, true),
+                Optional.empty(), Optional.empty(), OptionalInt.empty(), capacitySat == 0, utxos, feeBaseMsat,
+                OptionalLong.empty(), memo), opening);
         hub.peer.expectMessageClass(PeerCommand.Query.class).replyTo().tell(new PeerCommand.Status(true,
                 Optional.empty(), false, Optional.of(Features.of(Features.ANCHORS)), 0, 0));
     }
@@ -34,9 +35,9 @@ class OpeningWishesTest extends HubFixture {
     /** They are there before the channel, and after a restart: it never asks for less than was wanted. */
     @Test
     void aChannelAsksForItsOwnFeesFromTheBeginning() throws Exception {
-        open(1_000_000, 0, new Wishes(false, OptionalLong.of(7), OptionalLong.empty(), ""));
-        PeerCommand.OpenAs named = hub.peer.expectMessageClass(PeerCommand.OpenAs.class);
-        assertThat(named.open().fundingSat()).isEqualTo(1_000_000);
+        open(1_000_000, 0, OptionalLong.of(7), "", CoinChoice.ANY);
+        PeerCommand.OpenFrom named = hub.peer.expectMessageClass(PeerCommand.OpenFrom.class);
+        assertThat(named.open().request().fundingSat()).isEqualTo(1_000_000);
         assertThat(hub.tables.policies().page("", 9)).singleElement().satisfies(stored -> {
             assertThat(stored.entityId()).isEqualTo(named.ref().toHex());
             assertThat(stored.feeBaseMsat()).isEqualTo(7);
@@ -51,28 +52,29 @@ class OpeningWishesTest extends HubFixture {
     @Test
     void allOfTheWalletGoesInButTheFee() {
         hub.wallet.fundableSat = 40_000;
-        open(0, 1_000, new Wishes(true, OptionalLong.empty(), OptionalLong.empty(), ""));
-        PeerCommand.Open open = hub.peer.expectMessageClass(PeerCommand.Open.class);
-        assertThat(open.fundingSat()).isEqualTo(40_000 - FakeWallet.FEE_SAT);
-        assertThat(open.feeratePerKw()).hasValue(hub.view.feeratePerKw());
+        open(0, 1_000, OptionalLong.empty(), "", CoinChoice.ANY);
+        PeerCommand.Open open = hub.peer.expectMessageClass(PeerCommand.OpenFrom.class).open();
+        assertThat(open.request().fundingSat()).isEqualTo(40_000 - FakeWallet.FEE_SAT);
+        assertThat(open.request().feeratePerKw()).hasValue(hub.view.feeratePerKw());
         assertThat(hub.wallet.held).isEmpty();
         assertThat(hub.channels.withAnchors()).isZero();
     }
 
     @Test
     void anOpeningThatWasLostIsNoCertainNo() throws Exception {
-        open(1_000_000, 0, Wishes.NONE);
-        hub.peer.expectMessageClass(PeerCommand.Open.class).replyTo().tell(new Outcome.Uncertain("it was lost"));
+        open(1_000_000, 0, OptionalLong.empty(), "", CoinChoice.ANY);
+        hub.peer.expectMessageClass(PeerCommand.OpenFrom.class).open().replyTo()
+                .tell(new Outcome.Uncertain("it was lost"));
         opening.expectRefused(Code.DEADLINE_EXCEEDED, "the channel may still open");
     }
 
     @Test
     void whatIsTooLittleForAChannelIsSaid() throws Exception {
         hub.wallet.fundableSat = 20_100;
-        open(0, 0, new Wishes(true, OptionalLong.empty(), OptionalLong.empty(), ""));
+        open(0, 0, OptionalLong.empty(), "", CoinChoice.ANY);
         opening.expectRefused(Code.FAILED_PRECONDITION, "can put 19947 sat into a channel now");
         hub.wallet.fundableSat = 50_000;
-        open(0, 60_000_000, new Wishes(true, OptionalLong.empty(), OptionalLong.empty(), ""));
+        open(0, 60_000_000, OptionalLong.empty(), "", CoinChoice.ANY);
         opening.expectRefused(Code.INVALID_ARGUMENT, "the amount pushed in millisatoshi must be 0 to 49847000");
         hub.peer.expectNoMessage();
     }
@@ -82,24 +84,23 @@ class OpeningWishesTest extends HubFixture {
         hub.wallet.coins = List.of(new Wallet.Coin(
                 new Unspent(TestStates.funding(9), 2_000_000, FakeSigner.SCRIPT, 590, 11), "bcrt1q", false));
         CoinChoice chosen = new CoinChoice(List.of(TestStates.funding(9)), 1);
-        open(1_000_000, 0, new Wishes(false, OptionalLong.of(7), OptionalLong.empty(), "", chosen));
+        open(1_000_000, 0, OptionalLong.of(7), "", chosen);
         PeerCommand.OpenFrom asked = hub.peer.expectMessageClass(PeerCommand.OpenFrom.class);
         assertThat(asked.coins()).isEqualTo(chosen);
         assertThat(hub.tables.policies().page("", 9)).singleElement().satisfies(stored ->
                 assertThat(stored.entityId()).isEqualTo(asked.ref().toHex()));
-        open(0, 0, new Wishes(true, OptionalLong.empty(), OptionalLong.empty(), "", chosen));
+        open(0, 0, OptionalLong.empty(), "", chosen);
         assertThat(hub.peer.expectMessageClass(PeerCommand.OpenFrom.class).coins()).isEqualTo(chosen);
         assertThat(hub.wallet.lastChoice).as("how much that is").isEqualTo(chosen);
-        open(1_000_000, 0, new Wishes(false, OptionalLong.empty(), OptionalLong.empty(), "",
-                new CoinChoice(List.of(TestStates.funding(8)), 1)));
+        open(1_000_000, 0, OptionalLong.empty(), "", new CoinChoice(List.of(TestStates.funding(8)), 1));
         opening.expectRefused(Code.INVALID_ARGUMENT, "is no unspent coin of the wallet");
         hub.peer.expectNoMessage();
     }
 
     @Test
     void aMemoIsThereOnceTheChannelIsToldOf() throws Exception {
-        open(1_000_000, 0, new Wishes(false, OptionalLong.empty(), OptionalLong.empty(), "for tea"));
-        hub.peer.expectMessageClass(PeerCommand.Open.class).replyTo()
+        open(1_000_000, 0, OptionalLong.empty(), "for tea", CoinChoice.ANY);
+        hub.peer.expectMessageClass(PeerCommand.OpenFrom.class).open().replyTo()
                 .tell(new Outcome.FundingPublished(TestStates.funding(1)));
         opening.expect(new OpenUpdate.Pending(TestStates.funding(1)));
         Bytes32 txid = TestStates.funding(1).txid();

@@ -9,15 +9,14 @@ import akka.actor.typed.javadsl.Behaviors;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import lnhub.actors.api.FundingApi;
-import lnhub.actors.api.FundingApi.Outside;
-import lnhub.actors.api.FundingApi.Step;
-import lnhub.actors.api.OpenChannel;
-import lnhub.actors.api.OpenUpdate;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.chain.Published;
+import lnhub.actors.funding.FundingCalls;
+import lnhub.actors.funding.FundingCalls.Outside;
+import lnhub.actors.funding.FundingStep;
+import lnhub.actors.funding.OpenOrder;
+import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.ChannelState;
@@ -25,6 +24,7 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.psbt.Psbt;
@@ -53,7 +53,7 @@ class OutsideFundingTest {
     @TempDir
     private Path folder;
     private TestHub hub;
-    private FundingApi fundings;
+    private FundingCalls fundings;
     private TestProbe<Command> channel;
     private final RecordedUpdates<OpenUpdate> updates = new RecordedUpdates<>();
 
@@ -73,9 +73,8 @@ class OutsideFundingTest {
         hub.close();
     }
 
-    private static OpenChannel open() {
-        return new OpenChannel(TestStates.PEER, CHANNEL.amountSat(), 0, true, OptionalInt.empty(), OptionalInt.empty(),
-                Optional.empty());
+    private static OpenOrder open() {
+        return new OpenOrder(TestStates.PEER, new OpenRequest(CHANNEL.amountSat(), 0, true));
     }
 
     /** Until the peer has accepted. */
@@ -102,14 +101,14 @@ class OutsideFundingTest {
     }
 
     private void verify(Psbt psbt, boolean last) throws Exception {
-        TestHub.get(fundings.step(ID, new Step.Verify(psbt.encode(), last)));
+        TestHub.get(fundings.step(ID, new FundingStep.Verify(psbt.encode(), last)));
     }
 
     private void finalise(Bytes transaction) throws Exception {
-        TestHub.get(fundings.step(ID, new Step.Finalise(Optional.empty(), Optional.of(transaction))));
+        TestHub.get(fundings.step(ID, new FundingStep.Finalise(Optional.empty(), Optional.of(transaction))));
     }
 
-    private void assertRefused(Code code, String text, Step step) {
+    private void assertRefused(Code code, String text, FundingStep step) {
         assertThatThrownBy(() -> TestHub.get(fundings.step(ID, step))).cause().isInstanceOfSatisfying(Refused.class,
                 refused -> {
                     assertThat(refused).hasMessageContaining(text);
@@ -129,7 +128,7 @@ class OutsideFundingTest {
         assertThat(prepared.transaction()).isEqualTo(signed(psbt));
         assertThat(prepared.funding()).isEqualTo(new OutPoint(psbt.transaction().txid(), 1));
         assertThat(hub.chain.published).as("that is left to the channel").isEmpty();
-        assertRefused(Code.FAILED_PRECONDITION, "has its funding transaction already", new Step.Cancel());
+        assertRefused(Code.FAILED_PRECONDITION, "has its funding transaction already", new FundingStep.Cancel());
         outcomes.tell(new Outcome.FundingPublished(prepared.funding()));
         updates.expect(new OpenUpdate.Pending(prepared.funding()));
     }
@@ -157,8 +156,8 @@ class OutsideFundingTest {
         show(other, false);
         verify(psbt, false);
         finalise(signed(psbt));
-        assertRefused(Code.FAILED_PRECONDITION, "has its funding transaction already", new Step.Verify(psbt.encode(),
-                false));
+        assertRefused(Code.FAILED_PRECONDITION, "has its funding transaction already",
+                new FundingStep.Verify(psbt.encode(), false));
         show(other, true);
         assertThat(channel.expectMessageClass(Command.FundingPrepared.class).transaction()).isEqualTo(signed(psbt));
     }
@@ -283,7 +282,7 @@ class OutsideFundingTest {
     void norWhenItWasNeverVerified() throws Exception {
         begin(false);
         assertRefused(Code.INVALID_ARGUMENT, "more than once",
-                new Step.Verify(paying(CHANNEL, CHANNEL).encode(), false));
+                new FundingStep.Verify(paying(CHANNEL, CHANNEL).encode(), false));
         assertNotPublished(paying(CHANNEL, CHANNEL));
     }
 
@@ -362,7 +361,7 @@ class OutsideFundingTest {
         begin(true);
         for (TransactionOutput again : List.of(CHANNEL, new TransactionOutput(400_000, CHANNEL.scriptPubkey()))) {
             assertRefused(Code.INVALID_ARGUMENT, "more than once",
-                    new Step.Verify(paying(CHANNEL, again).encode(), false));
+                    new FundingStep.Verify(paying(CHANNEL, again).encode(), false));
         }
     }
 
@@ -370,17 +369,17 @@ class OutsideFundingTest {
     void nothingButTheVerifiedTransactionFundsIt() throws Exception {
         begin(true);
         Bytes transaction = signed(paying(CHANNEL));
-        Step finalise = new Step.Finalise(Optional.empty(), Optional.of(transaction));
+        FundingStep finalise = new FundingStep.Finalise(Optional.empty(), Optional.of(transaction));
         assertRefused(Code.FAILED_PRECONDITION, "must be verified before", finalise);
         assertRefused(Code.INVALID_ARGUMENT, "does not pay 1000000 sat",
-                new Step.Verify(paying(OTHER_CHANNEL).encode(), false));
+                new FundingStep.Verify(paying(OTHER_CHANNEL).encode(), false));
         assertRefused(Code.INVALID_ARGUMENT, "cannot set skip_finalize",
-                new Step.Verify(paying(CHANNEL).encode(), true));
+                new FundingStep.Verify(paying(CHANNEL).encode(), true));
         verify(paying(CHANNEL, OTHER_CHANNEL), false);
         assertRefused(Code.INVALID_ARGUMENT, "is not the one that was verified", finalise);
         verify(paying(CHANNEL), false);
         assertRefused(Code.INVALID_ARGUMENT, "input 0 is not signed",
-                new Step.Finalise(Optional.of(paying(CHANNEL).encode()), Optional.empty()));
+                new FundingStep.Finalise(Optional.of(paying(CHANNEL).encode()), Optional.empty()));
         assertThat(ChainTransaction.parse(transaction).outputs()).containsExactly(CHANNEL);
     }
 
@@ -389,12 +388,12 @@ class OutsideFundingTest {
         begin(true);
         assertThatThrownBy(() -> fundings.openUnfunded(open(), new Outside(ID, Optional.empty(), true), updates))
                 .isInstanceOf(Refused.class).hasMessageContaining("another channel with this pending_chan_id");
-        TestHub.get(fundings.step(ID, new Step.Cancel()));
+        TestHub.get(fundings.step(ID, new FundingStep.Cancel()));
         channel.expectMessageClass(Command.GiveUpOpening.class);
     }
 
     @Test
     void anUnknownChannelIsNotFound() {
-        assertRefused(Code.NOT_FOUND, "no channel with this pending_chan_id", new Step.Cancel());
+        assertRefused(Code.NOT_FOUND, "no channel with this pending_chan_id", new FundingStep.Cancel());
     }
 }

@@ -10,19 +10,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.FundingApi.Outside;
-import lnhub.actors.api.OpenChannel;
-import lnhub.actors.api.OpenUpdate;
 import lnhub.actors.api.SendCoins;
 import lnhub.actors.api.TransactionApi.SendMany;
 import lnhub.actors.api.TransactionApi.SendOutputs;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.funding.FundingCalls.Outside;
+import lnhub.actors.funding.OpenOrder;
+import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.TransactionOutput;
@@ -90,9 +91,8 @@ class PaymentToAChannelTest {
     void theAddressThatAnOpeningAsksForIsNotPaid(Call call) throws Exception {
         RecordedUpdates<OpenUpdate> updates = new RecordedUpdates<>();
         hub.others.put(PARAMS.ref(), hub.kit.spawn(Behaviors.ignore()));
-        hub.fundingCalls.openUnfunded(new OpenChannel(TestStates.PEER, PAID_SAT, 0, true, OptionalInt.empty(),
-                OptionalInt.empty(), Optional.empty()), new Outside(TestStates.bytes32(80), Optional.empty(), true),
-                updates);
+        hub.fundingCalls.openUnfunded(new OpenOrder(TestStates.PEER, new OpenRequest(PAID_SAT, 0, true)),
+                new Outside(TestStates.bytes32(80), Optional.empty(), true), updates);
         hub.peer.expectMessageClass(PeerCommand.Query.class).replyTo().tell(new PeerCommand.Status(true,
                 Optional.empty(), false, Optional.of(Features.of(Features.ANCHORS)), 0, 0));
         hub.peer.expectMessageClass(PeerCommand.OpenUnfunded.class).open().replyTo()

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.OpenChannel;
-import lnhub.actors.api.OpenUpdate;
-import lnhub.actors.api.OpeningApi.Wishes;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.SendCoins;
 import lnhub.actors.api.TransactionApi.SendMany;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.funding.OpenOrder;
+import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.persistence.tables.ChannelDirectory;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,8 +48,7 @@ class ReserveWhileWakingTest extends HubFixture {
     @Test
     void nothingIsSpentBeforeAllChannelsAreCounted() throws Exception {
         RecordedUpdates<OpenUpdate> opening = new RecordedUpdates<>();
-        hub.openings.open(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.empty(),
-                OptionalInt.empty(), Optional.empty()), Wishes.NONE, opening);
+        hub.fundingCalls.open(new OpenOrder(TestStates.PEER, new OpenRequest(1_000_000, 0, true)), opening);
         hub.peer.expectMessageClass(PeerCommand.Query.class).replyTo().tell(new PeerCommand.Status(true,
                 Optional.empty(), false, Optional.of(Features.of(Features.ANCHORS)), 0, 0));
         List<CompletionStage<?>> orders = List.of(sendMany(90_000),

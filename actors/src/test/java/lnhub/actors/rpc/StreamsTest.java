@@ -6,12 +6,13 @@ import akka.actor.typed.ActorRef;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.OpenChannel;
-import lnhub.actors.api.OpenUpdate;
+import java.util.OptionalLong;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.funding.CloseChannel;
 import lnhub.actors.funding.CloseUpdate;
+import lnhub.actors.funding.OpenOrder;
+import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.ChannelState;
@@ -19,8 +20,11 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.OpenLimits;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
+import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
@@ -37,9 +41,13 @@ class StreamsTest extends HubFixture {
 
     // --- opening ---
 
-    private static OpenChannel open(long capacitySat, long pushMsat) {
-        return new OpenChannel(TestStates.PEER, capacitySat, pushMsat, true, OptionalInt.empty(), OptionalInt.empty(),
-                Optional.empty());
+    private static OpenOrder openAt(int feeratePerKw) {
+        return new OpenOrder(TestStates.PEER,
+                new OpenRequest(1_000_000, 0, true, OptionalInt.of(feeratePerKw), false, false, OpenLimits.NONE));
+    }
+
+    private static OpenOrder open(long capacitySat, long pushMsat) {
+        return new OpenOrder(TestStates.PEER, new OpenRequest(capacitySat, pushMsat, true));
     }
 
     private void answerStatus(boolean connected) {
@@ -49,11 +57,11 @@ class StreamsTest extends HubFixture {
     }
 
     private ActorRef<Outcome> begin() {
-        hub.openings.open(open(1_000_000, 5_000), opening);
+        hub.fundingCalls.open(open(1_000_000, 5_000), opening);
         answerStatus(true);
-        PeerCommand.Open open = hub.peer.expectMessageClass(PeerCommand.Open.class);
-        assertThat(open.fundingSat()).isEqualTo(1_000_000);
-        assertThat(open.pushMsat()).isEqualTo(5_000);
+        PeerCommand.Open open = hub.peer.expectMessageClass(PeerCommand.OpenFrom.class).open();
+        assertThat(open.request().fundingSat()).isEqualTo(1_000_000);
+        assertThat(open.request().pushMsat()).isEqualTo(5_000);
         assertThat(open.anchors()).isTrue();
         return open.replyTo();
     }
@@ -75,10 +83,10 @@ class StreamsTest extends HubFixture {
 
     @Test
     void theFeeRateThatWasChosenReachesThePeer() {
-        hub.openings.open(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.of(253),
-                OptionalInt.empty(), Optional.empty()), opening);
+        hub.fundingCalls.open(openAt(253), opening);
         answerStatus(true);
-        assertThat(hub.peer.expectMessageClass(PeerCommand.Open.class).feeratePerKw()).hasValue(253);
+        assertThat(hub.peer.expectMessageClass(PeerCommand.OpenFrom.class).open().request().feeratePerKw())
+                .hasValue(253);
     }
 
     @Test
@@ -107,7 +115,7 @@ class StreamsTest extends HubFixture {
 
     @Test
     void aPeerMustBeConnectedFirst() throws Exception {
-        hub.openings.open(open(1_000_000, 0), opening);
+        hub.fundingCalls.open(open(1_000_000, 0), opening);
         answerStatus(false);
         opening.expectRefused(Code.FAILED_PRECONDITION, "peer " + TestStates.PEER + " is not online");
     }
@@ -115,36 +123,35 @@ class StreamsTest extends HubFixture {
     @Tag("proof")
     @Test
     void anOpeningWhoseFirstQuestionIsLostInAMoveMayBeRepeated() throws Exception {
-        hub.openings.open(open(1_000_000, 0), opening);
+        hub.fundingCalls.open(open(1_000_000, 0), opening);
         hub.peer.expectMessageClass(PeerCommand.Query.class);
         opening.expectRefused(Code.UNAVAILABLE, "nothing was opened");
     }
 
     @Test
     void argumentsAreRefusedWithWhatIsAllowed() throws Exception {
-        hub.openings.open(open(19_999, 0), opening);
+        hub.fundingCalls.open(open(19_999, 0), opening);
         opening.expectRefused(Code.INVALID_ARGUMENT, "must be 20000 to 1000000000, got 19999");
-        hub.openings.open(open(20_000, 20_000_001), opening);
+        hub.fundingCalls.open(open(20_000, 20_000_001), opening);
         opening.expectRefused(Code.INVALID_ARGUMENT, "must be 0 to 20000000, got 20000001");
-        hub.openings.open(new OpenChannel(TestStates.NODE, 20_000, 0, true, OptionalInt.empty(), OptionalInt.empty(),
-                Optional.empty()), opening);
+        hub.fundingCalls.open(new OpenOrder(TestStates.NODE, new OpenRequest(20_000, 0, true)), opening);
         opening.expectRefused(Code.INVALID_ARGUMENT, "with itself");
         for (int feeratePerKw : List.of(249, 150_001)) {
-            hub.openings.open(new OpenChannel(TestStates.PEER, 20_000, 0, true, OptionalInt.of(feeratePerKw),
-                    OptionalInt.empty(), Optional.empty()), opening);
+            hub.fundingCalls.open(openAt(feeratePerKw), opening);
             opening.expectRefused(Code.INVALID_ARGUMENT, "must be 1 to 600 sat per virtual byte");
         }
-        hub.openings.open(new OpenChannel(TestStates.PEER, 20_000, 0, true, OptionalInt.empty(),
-                OptionalInt.empty(), Optional.of("tb1q")), opening);
+        hub.fundingCalls.open(new OpenOrder(TestStates.PEER, new OpenRequest(20_000, 0, true), Optional.empty(),
+                Optional.of("tb1q"), OptionalInt.empty(), false, CoinChoice.ANY, OptionalLong.empty(),
+                OptionalLong.empty(), ""), opening);
         opening.expectRefused(Code.INVALID_ARGUMENT, "close address: \"tb1q\" is no regtest address");
         hub.peer.expectNoMessage();
     }
 
     @Test
     void aNodeThatStopsSaysSoAndACancelledStreamNothing() throws Exception {
-        Subscription cancelled = hub.openings.open(open(1_000_000, 0), new RecordedUpdates<>());
+        Subscription cancelled = hub.fundingCalls.open(open(1_000_000, 0), new RecordedUpdates<>());
         answerStatus(true);
-        hub.peer.expectMessageClass(PeerCommand.Open.class);
+        hub.peer.expectMessageClass(PeerCommand.OpenFrom.class);
         cancelled.cancel();
         begin();
         hub.kit.shutdownTestKit();

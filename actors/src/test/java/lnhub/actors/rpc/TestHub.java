@@ -48,7 +48,6 @@ import lnhub.actors.forward.ChannelRecords;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.funding.FundingAddresses;
 import lnhub.actors.funding.FundingCalls;
-import lnhub.actors.funding.OpeningCalls;
 import lnhub.actors.funding.PsbtCalls;
 import lnhub.actors.gossip.FundingOutputs;
 import lnhub.actors.messages.ChannelCommand;
@@ -130,7 +129,6 @@ public final class TestHub implements AutoCloseable {
     public final PeerCalls peerCalls;
     public final ChannelQueries channelQueries;
     public final CloseCalls closeCalls;
-    public final OpeningCalls openings;
     public final GraphQueries graphQueries;
     public final RouteQueries routes;
     public final RoutingCalls routing;
@@ -191,7 +189,6 @@ public final class TestHub implements AutoCloseable {
         peerCalls = new PeerCalls(services);
         channelQueries = new ChannelQueries(services);
         closeCalls = new CloseCalls(services);
-        openings = new OpeningCalls(services);
         graphQueries = new GraphQueries(services);
         routes = new RouteQueries(services);
         routing = new RoutingCalls(services, routes);

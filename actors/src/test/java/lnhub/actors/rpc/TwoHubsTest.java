@@ -16,8 +16,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import lnhub.actors.api.OpenChannel;
-import lnhub.actors.api.OpenUpdate;
 import lnhub.actors.api.Peer;
 import lnhub.actors.api.PeerEvent;
 import lnhub.actors.api.PeerMessage;
@@ -33,6 +31,8 @@ import lnhub.actors.forward.HoldingRelay;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.funding.CloseChannel;
 import lnhub.actors.funding.CloseUpdate;
+import lnhub.actors.funding.OpenOrder;
+import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.news.ChannelNews;
@@ -45,6 +45,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.HeldForward;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
@@ -247,11 +248,10 @@ class TwoHubsTest {
     }
 
     private ActorRef<Outcome> open(RecordedUpdates<OpenUpdate> opening) {
-        asked.openings.open(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.empty(),
-                OptionalInt.empty(), Optional.empty()), opening);
+        asked.fundingCalls.open(new OpenOrder(TestStates.PEER, new OpenRequest(1_000_000, 0, true)), opening);
         asked.peer.expectMessageClass(PeerCommand.Query.class, SOON).replyTo().tell(new PeerCommand.Status(true,
                 Optional.empty(), false, Optional.empty(), 0, 0));
-        return asked.peer.expectMessageClass(PeerCommand.Open.class, SOON).replyTo();
+        return asked.peer.expectMessageClass(PeerCommand.OpenFrom.class, SOON).open().replyTo();
     }
 
     @Test

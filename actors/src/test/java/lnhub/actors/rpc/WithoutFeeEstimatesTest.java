@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.OptionalInt;
-import lnhub.actors.api.OpenChannel;
-import lnhub.actors.api.OpenUpdate;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.api.SendCoins;
+import lnhub.actors.funding.OpenOrder;
+import lnhub.actors.funding.OpenUpdate;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.transactions.CoinChoice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,8 +46,7 @@ class WithoutFeeEstimatesTest {
         try (TestHub hub = new TestHub(folder)) {
             hub.view.feeRatesAreOld();
             RecordedUpdates<OpenUpdate> answers = new RecordedUpdates<>();
-            hub.openings.open(new OpenChannel(TestStates.PEER, 1_000_000, 0, true, OptionalInt.empty(),
-                    OptionalInt.empty(), Optional.empty()), answers);
+            hub.fundingCalls.open(new OpenOrder(TestStates.PEER, new OpenRequest(1_000_000, 0, true)), answers);
             answers.expectRefused(Code.UNAVAILABLE, "this request did nothing");
             hub.peer.expectNoMessage();
         }

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import lnhub.actors.acceptor.Acceptors;
 import lnhub.actors.acceptor.Verdict;
 import lnhub.actors.rpc.TestHub;
 import lnhub.actors.rpc.TestStates;
@@ -54,7 +53,7 @@ class ChannelAcceptorTest {
     void connect(@TempDir Path folder) throws Exception {
         hub = new TestHub(folder);
         server = TestAccess.serve(Rpcs.of(
-                new FundingService(hub.openings, hub.fundingCalls, hub.services.channels().acceptors(),
+                new FundingService(hub.fundingCalls, hub.services.channels().acceptors(),
                         new Feerates(hub.walletQueries), new OpenStreams())), folder);
         channel = TestAccess.channel(server.address(), ClientAccess.of(folder));
         responses = LightningGrpc.newStub(channel).channelAcceptor(new StreamObserver<>() {
@@ -87,7 +86,7 @@ class ChannelAcceptorTest {
     private CompletableFuture<Verdict> propose(Features channelType) {
         PublicKey key = TestStates.PEER;
         Bytes32 id = Hashes.sha256(Integer.toString(++openings).getBytes(StandardCharsets.US_ASCII));
-        return ((Acceptors) hub.services.channels().acceptors()).judge(key, new OpenChannel(TestStates.bytes32(7), id,
+        return hub.services.channels().acceptors().judge(key, new OpenChannel(TestStates.bytes32(7), id,
                 100_000, 5_000, 354, Long.MAX_VALUE, 1_000, 1, 253, 144, 483, key, key, key, key, key, key, 1,
                 ChannelTlvs.opening(Optional.empty(), channelType))).toCompletableFuture();
     }

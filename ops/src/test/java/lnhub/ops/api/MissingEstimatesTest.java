@@ -67,7 +67,7 @@ class MissingEstimatesTest {
         server = TestAccess.serve(Rpcs.of(
                 new ChannelService(hub.channelQueries, hub.closeCalls,
                         new AliasQueries(hub.services), new Feerates(hub.walletQueries), new OpenStreams()),
-                new FundingService(hub.openings, hub.fundingCalls, hub.services.channels().acceptors(),
+                new FundingService(hub.fundingCalls, hub.services.channels().acceptors(),
                         new Feerates(hub.walletQueries), new OpenStreams()),
                 new WalletService(hub.walletQueries, hub.walletCalls, new Feerates(hub.walletQueries)),
                 new TransactionService(hub.walletQueries, hub.walletCalls, hub.transactions,

@@ -50,23 +50,13 @@ public sealed interface Command {
      *
      * @param temporaryChannelId random, unique to this peer
      * @param closeScript where a mutual close pays us
-     * @param feeratePerKw of the funding transaction; empty: as the chain estimates then
-     * @param aliasOnly whether channel_type has option_scid_alias
-     * @param zeroConf whether it has option_zeroconf
      */
-    record Open(ChannelRef ref, PublicKey remoteNodeId, Bytes32 temporaryChannelId, long fundingSat, long pushMsat,
-            boolean announce, CommitmentFormat format, Bytes closeScript, OptionalInt feeratePerKw, boolean aliasOnly,
-            boolean zeroConf) implements Command {
-        public Open(ChannelRef ref, PublicKey remoteNodeId, Bytes32 temporaryChannelId, long fundingSat, long pushMsat,
-                boolean announce, CommitmentFormat format, Bytes closeScript, OptionalInt feeratePerKw) {
-            this(ref, remoteNodeId, temporaryChannelId, fundingSat, pushMsat, announce, format, closeScript,
-                    feeratePerKw, false, false);
-        }
-
+    record Open(ChannelRef ref, PublicKey remoteNodeId, Bytes32 temporaryChannelId, OpenRequest request,
+            CommitmentFormat format, Bytes closeScript) implements Command {
         public Open(ChannelRef ref, PublicKey remoteNodeId, Bytes32 temporaryChannelId, long fundingSat, long pushMsat,
                 boolean announce, CommitmentFormat format, Bytes closeScript) {
-            this(ref, remoteNodeId, temporaryChannelId, fundingSat, pushMsat, announce, format, closeScript,
-                    OptionalInt.empty());
+            this(ref, remoteNodeId, temporaryChannelId, new OpenRequest(fundingSat, pushMsat, announce), format,
+                    closeScript);
         }
     }
 

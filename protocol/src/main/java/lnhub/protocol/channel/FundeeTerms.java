@@ -44,7 +44,7 @@ public record FundeeTerms(int toSelfDelay, long reserveSat, long maxHtlcValueInF
                         .filter(_ -> zeroConf && minimumDepth > 0));
     }
 
-    private static Optional<String> outside(String what, long value, long smallest, long largest) {
+    static Optional<String> outside(String what, long value, long smallest, long largest) {
         return value == 0 || value >= smallest && value <= largest ? Optional.empty()
                 : Optional.of(what + " must be " + smallest + " to " + largest + ", and is " + value);
     }
@@ -62,7 +62,7 @@ public record FundeeTerms(int toSelfDelay, long reserveSat, long maxHtlcValueInF
         return (int) either(minimumDepth, policy.minimumDepth());
     }
 
-    private static long either(long asked, long usual) {
+    static long either(long asked, long usual) {
         return asked == 0 ? usual : asked;
     }
 

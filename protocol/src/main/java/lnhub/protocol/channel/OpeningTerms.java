@@ -21,11 +21,13 @@ import lnhub.protocol.units.ChannelRef;
  * @param fundingFeeratePerKw what the operator has chosen for the funding transaction that we make
  * @param coins that pay for it; empty: we make none, though we may be the funder: it comes from outside
  * @param aliasOnly as in {@link ChannelParams}, and so is {@code zeroConf}
+ * @param maxToSelfDelay the longest to_self_delay that the peer may ask for
  */
 public record OpeningTerms(ChannelRef ref, PublicKey remoteNodeId, Bytes32 temporaryChannelId, boolean funder,
         boolean announce, CommitmentFormat format, long fundingSat, long pushMsat, int feeratePerKw,
         SideParams local, Optional<Remote> remote, int minimumDepth, Bytes closeScript,
-        OptionalInt fundingFeeratePerKw, Optional<CoinChoice> coins, boolean aliasOnly, boolean zeroConf) {
+        OptionalInt fundingFeeratePerKw, Optional<CoinChoice> coins, boolean aliasOnly, boolean zeroConf,
+        int maxToSelfDelay) {
     /** What the peer's open_channel or accept_channel says of the peer. */
     public record Remote(SideParams params, PublicKey fundingKey, PublicKey firstPoint) {
     }
@@ -33,7 +35,7 @@ public record OpeningTerms(ChannelRef ref, PublicKey remoteNodeId, Bytes32 tempo
     public OpeningTerms accepted(Remote remote, int minimumDepth) {
         return new OpeningTerms(ref, remoteNodeId, temporaryChannelId, funder, announce, format, fundingSat, pushMsat,
                 feeratePerKw, local, Optional.of(remote), minimumDepth, closeScript,
-                fundingFeeratePerKw, coins, aliasOnly, zeroConf);
+                fundingFeeratePerKw, coins, aliasOnly, zeroConf, maxToSelfDelay);
     }
 
     public long localMsat() {

@@ -65,8 +65,9 @@ class ZeroFeeChannelTest {
         pair.features = offering(Features.of(Features.ZERO_FEE_COMMITMENTS, Features.SCID_ALIAS, Features.ZEROCONF));
         pair.bob.terms = zeroConf ? FundeeTerms.TRUSTED : FundeeTerms.AS_ALWAYS;
         pair.connect();
-        pair.alice.tell(new Command.Open(pair.alice.ref, pair.bob.node.id, Onions.hash(1), Pair.CAPACITY_SAT, 0, false,
-                FORMAT, pair.alice.node.closeScript(pair.alice.ref), OptionalInt.empty(), aliasOnly, zeroConf));
+        pair.alice.tell(new Command.Open(pair.alice.ref, pair.bob.node.id, Onions.hash(1),
+                new OpenRequest(Pair.CAPACITY_SAT, 0, false, OptionalInt.empty(), aliasOnly, zeroConf, OpenLimits.NONE),
+                FORMAT, pair.alice.node.closeScript(pair.alice.ref)));
         pair.exchange();
         pair.fund();
         pair.exchange();

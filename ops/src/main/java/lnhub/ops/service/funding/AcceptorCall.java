@@ -2,9 +2,9 @@ package lnhub.ops.service.funding;
 
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
-import lnhub.actors.api.AcceptorApi;
-import lnhub.actors.api.AcceptorApi.Acceptor;
-import lnhub.actors.api.AcceptorApi.Request;
+import lnhub.actors.acceptor.AcceptorRequest;
+import lnhub.actors.acceptor.Acceptors;
+import lnhub.actors.acceptor.Acceptors.Acceptor;
 import lnhub.actors.api.Updates;
 import lnhub.ops.api.OpenStreams;
 import lnhub.ops.lnrpc.ChannelAcceptRequest;
@@ -12,17 +12,17 @@ import lnhub.ops.lnrpc.ChannelAcceptResponse;
 
 /** A program that decides which channels peers may open: it is asked and answers over one call. */
 final class AcceptorCall implements StreamObserver<ChannelAcceptResponse> {
-    private Optional<Updates<Request>> questions = Optional.empty();
+    private Optional<Updates<AcceptorRequest>> questions = Optional.empty();
     private Optional<Acceptor> acceptor = Optional.empty();
 
     private AcceptorCall() {
     }
 
     /** @return where the answers come */
-    static StreamObserver<ChannelAcceptResponse> begin(AcceptorApi acceptors, OpenStreams streams,
+    static StreamObserver<ChannelAcceptResponse> begin(Acceptors acceptors, OpenStreams streams,
             StreamObserver<ChannelAcceptRequest> caller) {
         AcceptorCall call = new AcceptorCall();
-        streams.<Request, ChannelAcceptRequest>open(caller, questions -> {
+        streams.<AcceptorRequest, ChannelAcceptRequest>open(caller, questions -> {
             Acceptor acceptor = acceptors.accept(questions);
             call.questions = Optional.of(questions);
             call.acceptor = Optional.of(acceptor);

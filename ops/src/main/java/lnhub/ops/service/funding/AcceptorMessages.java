@@ -1,8 +1,8 @@
 package lnhub.ops.service.funding;
 
 import java.util.Optional;
-import lnhub.actors.api.AcceptorApi.Answer;
-import lnhub.actors.api.AcceptorApi.Request;
+import lnhub.actors.acceptor.AcceptorRequest;
+import lnhub.actors.acceptor.AcceptorResponse;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.lnrpc.ChannelAcceptRequest;
@@ -16,7 +16,7 @@ final class AcceptorMessages {
     private AcceptorMessages() {
     }
 
-    static ChannelAcceptRequest request(Request request) {
+    static ChannelAcceptRequest request(AcceptorRequest request) {
         return ChannelAcceptRequest.newBuilder()
                 .setNodePubkey(Messages.bytes(request.nodeId())).setChainHash(Messages.bytes(request.chainHash()))
                 .setPendingChanId(Messages.bytes(request.id())).setFundingAmt(request.fundingSat())
@@ -29,7 +29,7 @@ final class AcceptorMessages {
                 .setWantsZeroConf(request.zeroConf()).setWantsScidAlias(request.scidAlias()).build();
     }
 
-    private static CommitmentType commitmentType(Request request) {
+    private static CommitmentType commitmentType(AcceptorRequest request) {
         if (request.zeroFee()) {
             return CommitmentType.ZERO_FEE_COMMITMENTS;
         }
@@ -37,14 +37,14 @@ final class AcceptorMessages {
     }
 
     /** Empty when it names no channel: lnd ignores that, too. */
-    static Optional<Answer> answer(ChannelAcceptResponse response) {
+    static Optional<AcceptorResponse> answer(ChannelAcceptResponse response) {
         if (response.getPendingChanId().size() != Bytes32.SIZE) {
             return Optional.empty();
         }
         FundeeTerms terms = new FundeeTerms(number(response.getCsvDelay()), number(response.getReserveSat()),
                 number(response.getInFlightMaxMsat()), number(response.getMaxHtlcCount()),
                 number(response.getMinHtlcIn()), number(response.getMinAcceptDepth()), response.getZeroConf());
-        return Optional.of(new Answer(Requests.bytes32("pending_chan_id", response.getPendingChanId()),
+        return Optional.of(new AcceptorResponse(Requests.bytes32("pending_chan_id", response.getPendingChanId()),
                 response.getAccept(), response.getError(), Requests.optional(response.getUpfrontShutdown()), terms));
     }
 

@@ -1,69 +1,80 @@
 package lnhub.ops.service.funding;
 
 import com.google.protobuf.ByteString;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.IntUnaryOperator;
-import lnhub.actors.api.OpenChannel;
-import lnhub.actors.api.OpenUpdate;
-import lnhub.actors.api.OpeningApi;
-import lnhub.actors.api.OpeningApi.Wishes;
-import lnhub.actors.api.Subscription;
-import lnhub.actors.api.Updates;
-import lnhub.ops.api.Feerates;
+import lnhub.actors.funding.FundingCalls.Batch;
+import lnhub.actors.funding.FundingCalls.Outside;
+import lnhub.actors.funding.FundingStep;
+import lnhub.actors.funding.OpenOrder;
+import lnhub.actors.funding.OpenUpdate;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
+import lnhub.ops.lnrpc.BatchOpenChannel;
+import lnhub.ops.lnrpc.BatchOpenChannelRequest;
 import lnhub.ops.lnrpc.ChannelOpenUpdate;
 import lnhub.ops.lnrpc.CommitmentType;
+import lnhub.ops.lnrpc.FundingPsbtFinalize;
+import lnhub.ops.lnrpc.FundingPsbtVerify;
+import lnhub.ops.lnrpc.FundingShim;
 import lnhub.ops.lnrpc.OpenChannelRequest;
 import lnhub.ops.lnrpc.OpenStatusUpdate;
 import lnhub.ops.lnrpc.PendingUpdate;
+import lnhub.ops.lnrpc.PsbtShim;
 import lnhub.ops.lnrpc.ReadyForPsbtFunding;
 import lnhub.ops.service.wallet.CoinWishes;
+import lnhub.protocol.channel.OpenLimits;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 
-/** Openings of channels in lnd's messages. */
-public final class FundingMessages {
+/** Maps lnd's requests for opening channels, and the progress of an opening. */
+final class FundingMessages {
     private FundingMessages() {
     }
 
     /** @param feeWithin the chain's estimate for a number of blocks */
-    static OpenChannel open(OpenChannelRequest request, IntUnaryOperator feeWithin) {
+    static OpenOrder order(OpenChannelRequest request, IntUnaryOperator feeWithin) {
+        OpenLimits limits = limits(request);
+        Optional<CommitmentFormat> format = format(request.getCommitmentType());
+        ByteString key = request.getNodePubkey();
+        PublicKey peer = key.isEmpty() ? Requests.publicKey("node_pubkey_string", request.getNodePubkeyString())
+                : Requests.publicKey("node_pubkey", key);
+        long fundingSat = Requests.checkSat("local_funding_amount", request.getLocalFundingAmount());
+        long pushSat = Requests.checkSat("push_sat", request.getPushSat());
+        if (request.getFundMax() && fundingSat != 0) {
+            throw Requests.invalid("either local_funding_amount or fund_max must be set, and not both");
+        }
+        if (!request.getFundMax() && (fundingSat == 0 || pushSat > fundingSat)) {
+            throw Requests.invalid("local_funding_amount must be positive and push_sat at most as much, got "
+                    + fundingSat + " and " + pushSat);
+        }
+        OptionalInt csv = Requests.optionalInt("remote_csv_delay",
+                Integer.toUnsignedLong(request.getRemoteCsvDelay()), 2016);
+        OptionalInt feerate = Requests.feeratePerKw(request.getSatPerVbyte(), request.getSatPerByte(),
+                request.getTargetConf(), feeWithin);
+        return new OpenOrder(peer, new OpenRequest(fundingSat, pushSat * 1000, !request.getPrivate(), feerate,
+                request.getScidAlias(), request.getZeroConf(), limits), format,
+                Requests.optional(request.getCloseAddress()), csv, request.getFundMax(),
+                CoinWishes.choice(request.getMinConfs(), request.getSpendUnconfirmed(), request.getOutpointsList()),
+                fee(request.getUseBaseFee(), request.getBaseFee()), fee(request.getUseFeeRate(), request.getFeeRate()),
+                request.getMemo());
+    }
+
+    private static OpenLimits limits(OpenChannelRequest request) {
         Requests.refuse(request, "remote_max_value_in_flight_msat", "remote_max_htlcs", "max_local_csv",
                 "remote_chan_reserve_sat");
         if (request.getMinHtlcMsat() < 0 || request.getMinHtlcMsat() > 1) {
             throw Requests.invalid("min_htlc_msat must be 0 or 1, got " + request.getMinHtlcMsat() + ": the node has"
                     + " one minimum for all of its channels, hub.channel.htlc-minimum-msat");
         }
-        Optional<CommitmentFormat> format = format(request.getCommitmentType());
-        ByteString key = request.getNodePubkey();
-        PublicKey nodeId = key.isEmpty() ? Requests.publicKey("node_pubkey_string", request.getNodePubkeyString())
-                : Requests.publicKey("node_pubkey", key);
-        long capacitySat = Requests.checkSat("local_funding_amount", request.getLocalFundingAmount());
-        long pushSat = Requests.checkSat("push_sat", request.getPushSat());
-        if (request.getFundMax() && capacitySat != 0) {
-            throw Requests.invalid("either local_funding_amount or fund_max must be set, and not both");
-        }
-        if (!request.getFundMax() && (capacitySat == 0 || pushSat > capacitySat)) {
-            throw Requests.invalid("local_funding_amount must be positive and push_sat at most as much, got "
-                    + capacitySat + " and " + pushSat);
-        }
-        OptionalInt csv = Requests.optionalInt("remote_csv_delay",
-                Integer.toUnsignedLong(request.getRemoteCsvDelay()), 2016);
-        return new OpenChannel(nodeId, capacitySat, pushSat * 1000, !request.getPrivate(),
-                Requests.feeratePerKw(request.getSatPerVbyte(), request.getSatPerByte(), request.getTargetConf(),
-                        feeWithin), csv, Requests.optional(request.getCloseAddress()), request.getScidAlias(),
-                request.getZeroConf(), format);
-    }
-
-    static Subscription open(OpeningApi openings, Feerates feerates, OpenChannelRequest request,
-            Updates<OpenUpdate> updates) {
-        OpenChannel open = open(request, feerates::current);
-        return openings.open(open, wishes(request), updates);
+        return OpenLimits.NONE;
     }
 
     private static Optional<CommitmentFormat> format(CommitmentType type) {
@@ -76,60 +87,87 @@ public final class FundingMessages {
         };
     }
 
-    /** The same for one that the wallet does not open by itself. */
-    static OpenChannel plain(OpenChannelRequest request, IntUnaryOperator feeWithin) {
-        if (!wishes(request).equals(Wishes.NONE)) {
-            throw Requests.invalid("fund_max, base_fee, fee_rate, memo, outpoints and min_confs are for a channel that"
-                    + " the wallet alone pays for, with a transaction of its own");
-        }
-        return open(request, feeWithin);
-    }
-
-    private static Wishes wishes(OpenChannelRequest request) {
-        if (request.getBaseFee() != 0 && !request.getUseBaseFee()
-                || request.getFeeRate() != 0 && !request.getUseFeeRate()) {
+    private static OptionalLong fee(boolean use, long value) {
+        if (value != 0 && !use) {
             throw Requests.invalid("base_fee counts with use_base_fee only, and fee_rate with use_fee_rate");
         }
-        return new Wishes(request.getFundMax(),
-                request.getUseBaseFee() ? OptionalLong.of(request.getBaseFee()) : OptionalLong.empty(),
-                request.getUseFeeRate() ? OptionalLong.of(request.getFeeRate()) : OptionalLong.empty(),
-                request.getMemo(), CoinWishes.choice(
-                        request.getMinConfs(), request.getSpendUnconfirmed(), request.getOutpointsList()));
+        return use ? OptionalLong.of(value) : OptionalLong.empty();
     }
 
-    /** Completes with the funding when it is published; what follows is not listened to. */
-    static final class Funding extends CompletableFuture<OutPoint> implements Updates<OpenUpdate> {
-        @Override
-        public void next(OpenUpdate update) {
-            switch (update) {
-                case OpenUpdate.Pending(OutPoint funding) -> complete(funding);
-                case OpenUpdate.Opened(OutPoint funding) -> complete(funding);
-                case OpenUpdate.FundingWanted other -> { }
-            }
-        }
-
-        @Override
-        public void completed() {
-            completeExceptionally(new IllegalStateException("the opening ended before its funding was published"));
-        }
-
-        @Override
-        public void failed(Throwable cause) {
-            completeExceptionally(cause);
-        }
+    static Outside psbtShim(FundingShim shim) {
+        Requests.refuse(shim);
+        PsbtShim psbt = shim.getPsbtShim();
+        Requests.refuse(psbt);
+        return new Outside(id(psbt.getPendingChanId()), bytes(psbt.getBasePsbt()), !psbt.getNoPublish());
     }
 
-    static OpenStatusUpdate opening(OpenUpdate update) {
-        return switch (update) {
-            case OpenUpdate.Pending(OutPoint funding) -> OpenStatusUpdate.newBuilder()
-                    .setChanPending(PendingUpdate.newBuilder().setTxid(Messages.bytes(funding.txid()))
-                            .setOutputIndex(funding.index())).build();
-            case OpenUpdate.Opened(OutPoint funding) -> OpenStatusUpdate.newBuilder()
-                    .setChanOpen(ChannelOpenUpdate.newBuilder().setChannelPoint(Messages.channelPoint(funding)))
-                    .build();
-            case OpenUpdate.FundingWanted wanted -> OpenStatusUpdate.newBuilder()
-                    .setPsbtFund(ReadyForPsbtFunding.newBuilder().setFundingAddress(wanted.address())
-                            .setFundingAmount(wanted.amountSat()).setPsbt(Messages.bytes(wanted.psbt()))).build();
-        };
+    static Bytes32 id(ByteString pendingChanId) {
+        return Requests.bytes32("pending_chan_id", pendingChanId);
+    }
+
+    static FundingStep verify(FundingPsbtVerify request) {
+        return new FundingStep.Verify(Bytes.wrap(request.getFundedPsbt().toByteArray()), request.getSkipFinalize());
+    }
+
+    static FundingStep finalise(FundingPsbtFinalize request) {
+        Optional<Bytes> psbt = bytes(request.getSignedPsbt());
+        Optional<Bytes> transaction = bytes(request.getFinalRawTx());
+        if (psbt.isPresent() == transaction.isPresent()) {
+            throw Requests.invalid(psbt.isPresent() ? "cannot set both signed PSBT and final raw TX at the same time"
+                    : "PSBT or raw transaction to finalize missing");
+        }
+        return new FundingStep.Finalise(psbt, transaction);
+    }
+
+    private static Optional<Bytes> bytes(ByteString value) {
+        return value.isEmpty() ? Optional.empty() : Optional.of(Bytes.wrap(value.toByteArray()));
+    }
+
+    static Batch batch(BatchOpenChannelRequest request, IntUnaryOperator feeWithin) {
+        Requests.refuse(request, "coin_selection_strategy");
+        if (request.getChannelsCount() == 0) {
+            throw Requests.invalid("specify at least one channel");
+        }
+        List<OpenOrder> channels = request.getChannelsList().stream().map(channel -> {
+            Requests.refuse(channel);
+            return order(alone(channel), feeWithin);
+        }).toList();
+        return new Batch(channels, Requests.feeratePerKw(request.getSatPerVbyte(), 0, request.getTargetConf(),
+                feeWithin), CoinWishes.leastConfirmations(request.getMinConfs(), request.getSpendUnconfirmed()),
+                request.getLabel());
+    }
+
+    /** As if it were asked for by itself. The id that it may have is for steps in between, of which there are none. */
+    private static OpenChannelRequest alone(BatchOpenChannel channel) {
+        return OpenChannelRequest.newBuilder().setNodePubkey(channel.getNodePubkey())
+                .setLocalFundingAmount(channel.getLocalFundingAmount()).setPushSat(channel.getPushSat())
+                .setPrivate(channel.getPrivate()).setMinHtlcMsat(channel.getMinHtlcMsat())
+                .setRemoteCsvDelay(channel.getRemoteCsvDelay()).setCloseAddress(channel.getCloseAddress())
+                .setCommitmentType(channel.getCommitmentType())
+                .setRemoteMaxValueInFlightMsat(channel.getRemoteMaxValueInFlightMsat())
+                .setRemoteMaxHtlcs(channel.getRemoteMaxHtlcs()).setMaxLocalCsv(channel.getMaxLocalCsv())
+                .setZeroConf(channel.getZeroConf()).setScidAlias(channel.getScidAlias())
+                .setBaseFee(channel.getBaseFee()).setFeeRate(channel.getFeeRate())
+                .setUseBaseFee(channel.getUseBaseFee()).setUseFeeRate(channel.getUseFeeRate())
+                .setRemoteChanReserveSat(channel.getRemoteChanReserveSat()).setMemo(channel.getMemo()).build();
+    }
+
+    /** @param shim of the request: each update repeats its pending_chan_id */
+    static OpenStatusUpdate update(OpenUpdate update, FundingShim shim) {
+        var message = OpenStatusUpdate.newBuilder().setPendingChanId(shim.getPsbtShim().getPendingChanId());
+        switch (update) {
+            case OpenUpdate.Pending(OutPoint funding) -> message.setChanPending(pending(funding));
+            case OpenUpdate.Opened(OutPoint funding) ->
+                    message.setChanOpen(ChannelOpenUpdate.newBuilder().setChannelPoint(Messages.channelPoint(funding)));
+            case OpenUpdate.FundingWanted wanted -> message.setPsbtFund(ReadyForPsbtFunding.newBuilder()
+                    .setFundingAddress(wanted.address()).setFundingAmount(wanted.amountSat())
+                    .setPsbt(Messages.bytes(wanted.psbt())));
+        }
+        return message.build();
+    }
+
+    static PendingUpdate pending(OutPoint funding) {
+        return PendingUpdate.newBuilder().setTxid(Messages.bytes(funding.txid())).setOutputIndex(funding.index())
+                .build();
     }
 }

@@ -48,6 +48,12 @@ public record ChannelPolicy(long dustLimitSat, int reservePerMillion, int maxHtl
         return Math.max(share, Math.max(dustLimitSat, peerDustLimitSat));
     }
 
+    /** What we announce. It can never be changed, so the whole capacity means no limit: a splice may raise that. */
+    public long inFlightLimitMsat(long capacitySat) {
+        long shareMsat = maxHtlcValueInFlightMsat(capacitySat);
+        return shareMsat < capacitySat * 1000 ? shareMsat : Long.MAX_VALUE;
+    }
+
     public long maxHtlcValueInFlightMsat(long capacitySat) {
         return Math.multiplyExact(capacitySat, (long) maxHtlcValueInFlightPerMillion) / 1_000;
     }

@@ -10,6 +10,7 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.channel.OpeningTerms;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.commitment.ChannelParams;
@@ -66,33 +67,39 @@ public final class Establishment {
         }
         Command.PeerFeatures features = link.features().get();
         ChannelPolicy policy = context.policy();
-        if (open.fundingSat() < policy.minFundingSat() || open.fundingSat() > policy.maxFundingSat()) {
+        OpenRequest request = open.request();
+        if (request.fundingSat() < policy.minFundingSat() || request.fundingSat() > policy.maxFundingSat()) {
             return gone(link, "a channel must have between " + policy.minFundingSat() + " and "
                     + policy.maxFundingSat() + " sat");
         }
-        if (open.pushMsat() < 0 || open.pushMsat() > open.fundingSat() * 1000) {
+        if (request.pushMsat() < 0 || request.pushMsat() > request.fundingSat() * 1000) {
             return gone(link, "the amount pushed must be between 0 and the channel's capacity");
+        }
+        Optional<String> objection = request.limits().objection(request.fundingSat(), policy);
+        if (objection.isPresent()) {
+            return gone(link, objection.get());
         }
         Optional<String> missing = Opening.missingFeature(open.format(), features);
         if (missing.isPresent()) {
             return gone(link, "the peer does not support " + missing.get());
         }
-        if (open.aliasOnly() && !link.has(Features.SCID_ALIAS)) {
+        if (request.aliasOnly() && !link.has(Features.SCID_ALIAS)) {
             return gone(link, "the peer does not support option_scid_alias");
         }
-        if (open.zeroConf() && !link.has(Features.ZEROCONF)) {
+        if (request.zeroConf() && !link.has(Features.ZEROCONF)) {
             return gone(link, "the peer does not support option_zeroconf");
         }
-        if (open.aliasOnly() && open.announce()) {
+        if (request.aliasOnly() && request.announce()) {
             return gone(link, "only a private channel can have option_scid_alias in its type");
         }
         // The peer's dust limit is not known yet: a reserve as high as the highest we accept fits any.
-        SideParams local = Opening.ours(open.format(), open.fundingSat(), ChannelPolicy.MAX_DUST_LIMIT_SAT, features,
-                context, open.closeScript());
+        SideParams local = request.limits().applyTo(Opening.ours(open.format(), request.fundingSat(),
+                ChannelPolicy.MAX_DUST_LIMIT_SAT, features, context, open.closeScript()));
         OpeningTerms terms = new OpeningTerms(open.ref(), open.remoteNodeId(), open.temporaryChannelId(), true,
-                open.announce(), open.format(), open.fundingSat(), open.pushMsat(),
+                request.announce(), open.format(), request.fundingSat(), request.pushMsat(),
                 CommitmentFeerate.opening(open.format(), context), local,
-                Optional.empty(), 0, open.closeScript(), open.feeratePerKw(), coins, open.aliasOnly(), open.zeroConf());
+                Optional.empty(), 0, open.closeScript(), request.feeratePerKw(), coins, request.aliasOnly(),
+                request.zeroConf(), request.limits().maxToSelfDelay(policy));
         return Decision.of(link.with(Optional.of(terms)), new Effect.Send(Opening.open(terms, context)));
     }
 
@@ -106,7 +113,7 @@ public final class Establishment {
         Violation.check(!terms.zeroConf() || accept.minimumDepth() == 0,
                 "minimum_depth of a zero-conf channel is " + accept.minimumDepth() + ", not 0");
         SideParams remote = Opening.theirs(accept, features.anySegwit());
-        Opening.check(remote, terms.format(), terms.fundingSat(), context.policy());
+        Opening.check(remote, terms.format(), terms.fundingSat(), terms.maxToSelfDelay());
         Violation.check(remote.channelReserveSat() >= terms.local().dustLimitSat(),
                 "channel_reserve_satoshis is below our dust_limit_satoshis");
         Violation.check(terms.local().channelReserveSat() >= remote.dustLimitSat(),
@@ -159,7 +166,8 @@ public final class Establishment {
         OpeningTerms unchecked = new OpeningTerms(accept.ref(), accept.remoteNodeId(), open.temporaryChannelId(), false,
                 (open.channelFlags() & 1) != 0, CommitmentFormat.ANCHORS, open.fundingSat(), open.pushMsat(),
                 open.feeratePerKw(), none, Optional.empty(), context.policy().minimumDepth(),
-                accept.closeScript(), OptionalInt.empty(), Optional.empty(), false, false);
+                accept.closeScript(), OptionalInt.empty(), Optional.empty(), false, false,
+                context.policy().maxToSelfDelay());
         try {
             return acceptChecked(unchecked, accept, link, context);
         } catch (Violation violation) {
@@ -193,7 +201,7 @@ public final class Establishment {
                 unchecked.announce(), format, open.fundingSat(), open.pushMsat(), open.feeratePerKw(), local,
                 Optional.of(new OpeningTerms.Remote(remote, open.fundingPubkey(), open.firstPerCommitmentPoint())),
                 accept.terms().minimumDepth(context.policy()), accept.closeScript(), OptionalInt.empty(),
-                Optional.empty(), aliasOnly, zeroConf);
+                Optional.empty(), aliasOnly, zeroConf, unchecked.maxToSelfDelay());
         Opening.checkFirstCommitment(terms);
         return Decision.of(link.with(Optional.of(terms)), new Effect.Send(Opening.accept(terms, type.get(), context)));
     }

@@ -35,10 +35,8 @@ final class Opening {
     static SideParams ours(CommitmentFormat format, long fundingSat, long peerDustLimitSat,
             Command.PeerFeatures features, Context context, Bytes closeScript) {
         ChannelPolicy policy = context.policy();
-        // The limit can never be changed, so the whole capacity means none: a splice may raise the capacity.
-        long shareMsat = policy.maxHtlcValueInFlightMsat(fundingSat);
         return new SideParams(context.keys().basepoints(), policy.dustLimitSat(),
-                shareMsat < fundingSat * 1000 ? shareMsat : Long.MAX_VALUE, policy.reserveSat(fundingSat, peerDustLimitSat),
+                policy.inFlightLimitMsat(fundingSat), policy.reserveSat(fundingSat, peerDustLimitSat),
                 policy.htlcMinimumMsat(), policy.toSelfDelay(), Math.min(policy.maxAcceptedHtlcs(), format.maxHtlcs()),
                 features.upfrontShutdown() ? Optional.of(closeScript) : Optional.empty());
     }
@@ -150,13 +148,13 @@ final class Opening {
         // Of an accept_channel the same is asked with our dust limit, not with theirs.
         Violation.check(theirs.channelReserveSat() >= theirs.dustLimitSat(),
                 "channel_reserve_satoshis is below dust_limit_satoshis");
-        check(theirs, format, m.fundingSat(), policy);
+        check(theirs, format, m.fundingSat(), policy.maxToSelfDelay());
     }
 
     /** The limits that bind either side's message. */
-    static void check(SideParams theirs, CommitmentFormat format, long fundingSat, ChannelPolicy policy) {
-        Violation.check(theirs.toSelfDelay() <= policy.maxToSelfDelay(), "to_self_delay " + theirs.toSelfDelay()
-                + " is more than " + policy.maxToSelfDelay());
+    static void check(SideParams theirs, CommitmentFormat format, long fundingSat, int maxToSelfDelay) {
+        Violation.check(theirs.toSelfDelay() <= maxToSelfDelay, "to_self_delay " + theirs.toSelfDelay()
+                + " is more than " + maxToSelfDelay);
         Violation.check(theirs.maxAcceptedHtlcs() > 0 && theirs.maxAcceptedHtlcs() <= format.maxHtlcs(),
                 "max_accepted_htlcs " + theirs.maxAcceptedHtlcs() + " is not between 1 and "
                 + format.maxHtlcs());

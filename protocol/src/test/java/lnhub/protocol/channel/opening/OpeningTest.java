@@ -18,6 +18,8 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.channel.Normal;
+import lnhub.protocol.channel.OpenLimits;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.SideParams;
@@ -80,8 +82,8 @@ class OpeningTest {
         Pair pair = new Pair();
         pair.connect();
         pair.alice.tell(new Command.Open(pair.alice.ref, pair.bob.node.id, Hashes.sha256(new byte[] {1}),
-                Pair.CAPACITY_SAT, 0, true, CommitmentFormat.ANCHORS, pair.alice.node.closeScript(pair.alice.ref),
-                OptionalInt.of(chosen)));
+                new OpenRequest(Pair.CAPACITY_SAT, 0, true, OptionalInt.of(chosen), false, false, OpenLimits.NONE),
+                CommitmentFormat.ANCHORS, pair.alice.node.closeScript(pair.alice.ref)));
         pair.alice.node.mempoolMinimum = mempoolMinimum;
         pair.exchange();
         assertThat(pair.alice.last(Effect.FundChannel.class).orElseThrow().feeratePerKw()).isEqualTo(paid);

@@ -15,6 +15,8 @@ import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.OpenLimits;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Expect;
@@ -235,9 +237,9 @@ class ZeroConfTest {
     private void ask(boolean announced, boolean aliasOnly, boolean zeroConf) {
         pair.alice.tell(new Command.Connected(pair.features));
         pair.bob.tell(new Command.Connected(pair.features));
-        pair.alice.tell(new Command.Open(pair.alice.ref, pair.bob.node.id, Onions.hash(1), Pair.CAPACITY_SAT, 0,
-                announced, CommitmentFormat.ANCHORS, pair.alice.node.closeScript(pair.alice.ref), OptionalInt.empty(),
-                aliasOnly, zeroConf));
+        pair.alice.tell(new Command.Open(pair.alice.ref, pair.bob.node.id, Onions.hash(1), new OpenRequest(
+                Pair.CAPACITY_SAT, 0, announced, OptionalInt.empty(), aliasOnly, zeroConf, OpenLimits.NONE),
+                CommitmentFormat.ANCHORS, pair.alice.node.closeScript(pair.alice.ref)));
     }
 
     private AcceptChannel accepted(FundeeTerms terms) {

@@ -1,4 +1,4 @@
-package lnhub.actors.api;
+package lnhub.actors.funding;
 
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
