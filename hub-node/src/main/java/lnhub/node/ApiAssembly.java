@@ -3,11 +3,9 @@ package lnhub.node;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
 import lnhub.actors.api.PsbtApi;
-import lnhub.actors.api.RoutingApi;
 import lnhub.actors.api.TransactionApi;
 import lnhub.actors.books.BookCalls;
 import lnhub.actors.fees.FeeCalls;
-import lnhub.actors.fees.Payer;
 import lnhub.actors.funding.FundingAddresses;
 import lnhub.actors.funding.FundingCalls;
 import lnhub.actors.funding.PsbtCalls;
@@ -32,7 +30,6 @@ import lnhub.actors.rpc.PeerCalls;
 import lnhub.actors.rpc.PolicyCalls;
 import lnhub.actors.rpc.ProcessFigures;
 import lnhub.actors.rpc.RouteQueries;
-import lnhub.actors.rpc.RoutingCalls;
 import lnhub.actors.rpc.SignerCalls;
 import lnhub.actors.rpc.TransactionCalls;
 import lnhub.actors.rpc.WalletCalls;
@@ -100,11 +97,9 @@ final class ApiAssembly implements AutoCloseable {
         Feerates feerates = new Feerates(wallet);
         new ReserveCpfp(node, transactions).start();
 
-        InvoiceCalls invoices = new InvoiceCalls(node);
-        PaymentCalls payments = new PaymentCalls(node);
-        RouteQueries routes = new RouteQueries(node);
-        RoutingApi routing = new RoutingCalls(node, routes);
-        actors.startFeeEngine(new Payer(invoices::add, payments::send, payments::track));
+        InvoiceCalls invoices = new InvoiceCalls(node, actors.nodeInvoices(), actors.ledger());
+        PaymentCalls payments = new PaymentCalls(node, actors.nodePayments(), actors.entrances());
+        actors.startFeeEngine();
 
         metrics = new HubMetrics(new MetricSources(figures::now, figures::claims, feerates::minimum,
                 walletCalls::balance, members::list, towers::stats, process.databaseChecks()));
@@ -127,12 +122,11 @@ final class ApiAssembly implements AutoCloseable {
                 new TransactionService(wallet, walletCalls, transactions, feerates, streams),
                 new PsbtService(psbts, feerates),
                 new ChainService(new BlockQueries(node), new ChainNotifier(node), streams),
-                // Some tools follow every open invoice by a stream, so those streams have a limit of their own.
-                new InvoiceService(invoices, node.ledger(), streams, new OpenStreams()),
-                new OfferService(node.offers()),
-                new PaymentService(payments, node.ledger(), routing, streams),
-                new RouteService(invoices, routes, routing),
-                new MissionControlService(node.experience()),
+                new InvoiceService(invoices, actors.nodeInvoices(), actors.ledger(), streams),
+                new OfferService(actors.offers()),
+                new PaymentService(payments, actors.nodePayments(), actors.ledger(), streams),
+                new RouteService(invoices, new RouteQueries(node)),
+                new MissionControlService(actors.missionControl()),
                 new GraphService(graph, streams),
                 new PeerService(new PeerCalls(node), node.network().portrait(), streams),
                 new ForwardingService(aliases, history, new InterceptorCalls(node), streams),

@@ -2,6 +2,7 @@ package lnhub.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.google.protobuf.ByteString;
@@ -194,6 +195,8 @@ class PaymentApiIT {
         Invoice invoice = bob.settled(added.getRHash());
 
         assertThat(paid.getFeeMsat()).isEqualTo(FEE_MSAT);
+        assertThat(paid.getHtlcs(0).getRoute().getHopsList()).extracting(Hop::getAmtToForwardMsat, Hop::getFeeMsat)
+                .containsExactly(tuple(AMOUNT_MSAT, FEE_MSAT), tuple(AMOUNT_MSAT, 0L));
         assertThat(ByteString.fromHex(paid.getPaymentPreimage())).isEqualTo(invoice.getRPreimage());
         assertThat(invoice.getSettleIndex()).isPositive();
         InvoiceHTLC htlc = invoice.getHtlcs(0);
@@ -300,6 +303,18 @@ class PaymentApiIT {
         Invoice received = hub.settled(sha256(preimage));
         assertThat(received.getIsKeysend()).isTrue();
         assertThat(received.getHtlcs(0).getExpiryHeight() - network.height()).isGreaterThanOrEqualTo(41);
+    }
+
+    /** Some clients cannot read a stream of one message, and lnd's send "no limit" as the largest number. */
+    @Test
+    void aPaymentIsInFlightBeforeItFails() {
+        List<Payment> updates = new ArrayList<>();
+        alice.router.sendPaymentV2(paying(bob.invoice(toBob).getPaymentRequest()).setFeeLimitMsat(1)
+                .setCltvLimit(Integer.MAX_VALUE).setMaxParts(1_000).build()).forEachRemaining(updates::add);
+
+        assertThat(updates.getFirst()).extracting(Payment::getStatus, Payment::getFailureReason)
+                .containsExactly(PaymentStatus.IN_FLIGHT, PaymentFailureReason.FAILURE_REASON_NONE);
+        assertThat(updates.getLast().getFailureReason()).isEqualTo(PaymentFailureReason.FAILURE_REASON_NO_ROUTE);
     }
 
     private QueryRoutesRequest.Builder routeToBob() {
@@ -446,6 +461,8 @@ class PaymentApiIT {
                 arguments(lookup, "", INVALID, "payment_hash or payment_addr must say"),
                 arguments(lookup, "set_id: " + unknown, INVALID, "set_id is not supported"),
                 arguments(hold, "", INVALID, "hash must be 32 bytes, got 0"),
+                arguments(LightningGrpc.getAddInvoiceMethod(), "memo: 'tea\\000'", INVALID,
+                        "the memo: character 4 is U+0000"),
                 arguments(hold, "value: 5 value_msat: 5", INVALID, "mutually exclusive"),
                 arguments(hold, "route_hints { hop_hints {} }", INVALID, "node_id must be a compressed public key"),
                 arguments(InvoicesGrpc.getSettleInvoiceMethod(), "preimage: " + unknown, "NOT_FOUND",

@@ -10,6 +10,8 @@ import java.util.function.BooleanSupplier;
 import lnhub.actors.BriefFailure;
 import lnhub.actors.cluster.OldestMember;
 import lnhub.actors.entity.SecretSource;
+import lnhub.actors.ledger.NodeInvoices;
+import lnhub.actors.ledger.NodePayments;
 
 /**
  * Drives the fee engine. The actor in the oldest process runs the rounds for the whole node; the others only follow
@@ -45,9 +47,9 @@ public final class FeeActor {
     }
 
     /** @param awake whether all channels of the node are known: a round would miss the traffic of the others */
-    public static Behavior<Message> create(FeeServices services, Payer payer, SecretSource secrets,
-            BooleanSupplier awake, Duration tick) {
-        Rounds rounds = new Rounds(services, new Rebalancer(services, payer, secrets));
+    public static Behavior<Message> create(FeeServices services, NodeInvoices invoices, NodePayments payments,
+            SecretSource secrets, BooleanSupplier awake, Duration tick) {
+        Rounds rounds = new Rounds(services, new Rebalancer(services, invoices, payments, secrets));
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startSingleTimer(new Tick(), tick);
             return Behaviors.receiveMessage(new FeeActor(context, timers, rounds, awake, tick)::onMessage);

@@ -2,25 +2,22 @@ package lnhub.actors.fees;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import lnhub.actors.BriefFailure;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.AddInvoice;
-import lnhub.actors.api.Payment;
-import lnhub.actors.api.PaymentTarget;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.SendPayment;
-import lnhub.actors.api.Subscription;
-import lnhub.actors.api.Updates;
 import lnhub.actors.entity.SecretSource;
 import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.invoice.NewInvoice;
+import lnhub.actors.invoice.StoredInvoice;
+import lnhub.actors.ledger.NodeInvoices;
+import lnhub.actors.ledger.NodePayments;
+import lnhub.actors.payment.PaymentOrder;
+import lnhub.actors.payment.PaymentView;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.tables.FeeHistory;
 import lnhub.protocol.crypto.Hashes;
@@ -43,7 +40,8 @@ final class Rebalancer {
     private static final int MAX_OUTGOING = 100;
 
     private final FeeServices services;
-    private final Payer payer;
+    private final NodeInvoices invoices;
+    private final NodePayments payments;
     private final SecretSource secrets;
 
     /** The hash is known before the invoice exists, so that the round can store it. */
@@ -58,9 +56,10 @@ final class Rebalancer {
         }
     }
 
-    Rebalancer(FeeServices services, Payer payer, SecretSource secrets) {
+    Rebalancer(FeeServices services, NodeInvoices invoices, NodePayments payments, SecretSource secrets) {
         this.services = services;
-        this.payer = payer;
+        this.invoices = invoices;
+        this.payments = payments;
         this.secrets = secrets;
     }
 
@@ -89,24 +88,29 @@ final class Rebalancer {
         if (outgoing.isEmpty()) {
             return;
         }
-        payer.addInvoice().apply(new AddInvoice(wanted.amountMsat(), "rebalancing by the fee engine", Optional.empty(),
-                        Optional.of(order.preimage), INVOICE_EXPIRY, OptionalInt.empty(), false, List.of(),
-                        Optional.empty()))
-                .thenCompose(invoice -> first(updates -> payer.send().apply(new SendPayment(
-                        new PaymentTarget.ToInvoice(invoice.paymentRequest(), 0), wanted.maxFeeMsat(),
-                        TRIED_FOR, MAX_PARTS, OptionalInt.of(CLTV_LIMIT), outgoing, false, true,
-                        Optional.of(wanted.target()), Map.of(), Long.MAX_VALUE), updates)))
+        PaymentOrder.Limits limits = new PaymentOrder.Limits(wanted.maxFeeMsat(), CLTV_LIMIT, TRIED_FOR.toMillis(),
+                outgoing, MAX_PARTS, Optional.of(wanted.target()), Long.MAX_VALUE);
+        NewInvoice invoice = new NewInvoice(OptionalLong.of(wanted.amountMsat()), "rebalancing by the fee engine",
+                Optional.empty(), Optional.of(order.preimage), INVOICE_EXPIRY.toSeconds(),
+                NewInvoice.DEFAULT_FINAL_DELTA, List.of(), List.of());
+        invoices.add(invoice, Optional.empty()).thenCompose(added -> pay(added.view().invoice(), limits))
                 .thenCompose(this::record).exceptionally(failure -> {
                     LOG.warn("rebalancing {} has no outcome yet: {}", order.paymentHash(), new BriefFailure(failure));
                     return null;
                 });
     }
 
+    private CompletionStage<PaymentView> pay(StoredInvoice invoice, PaymentOrder.Limits limits) {
+        PaymentOrder order = PaymentOrder.of(payments.requestId(), invoice.decoded().orElseThrow(),
+                invoice.paymentRequest(), 0, limits, invoices.clock().instant().getEpochSecond());
+        return NodePayments.first(PaymentView::isOver, updates -> payments.pay(order, updates));
+    }
+
     /** Asks what became of the payments whose end nobody has seen. One that gives no answer stays open. */
     CompletionStage<Void> recordOutcomes() {
         return services.tables().ask(services.tables().feeHistory()::rebalances).thenCompose(rows ->
                 CompletableFuture.allOf(rows.stream().filter(row -> row.status() == FeeHistory.Status.OPEN)
-                        .map(row -> first(updates -> payer.track().apply(row.paymentHash(), updates))
+                        .map(row -> payments.lookup(row.paymentHash())
                                 .orTimeout(ANSWER_WITHIN.toMillis(), TimeUnit.MILLISECONDS).thenCompose(this::record)
                                 .exceptionallyCompose(failure -> unanswered(row.paymentHash(), failure)))
                         .toArray(CompletableFuture<?>[]::new)));
@@ -119,11 +123,11 @@ final class Rebalancer {
                 ? ended(paymentHash, FeeHistory.Status.FAILED, 0) : CompletableFuture.completedFuture(null);
     }
 
-    private CompletionStage<Void> record(Payment payment) {
+    private CompletionStage<Void> record(PaymentView payment) {
         return switch (payment.status()) {
-            case SUCCEEDED -> ended(payment.paymentHash(), FeeHistory.Status.SUCCEEDED, payment.feeMsat());
-            case FAILED -> ended(payment.paymentHash(), FeeHistory.Status.FAILED, 0);
-            case INITIATED, IN_FLIGHT -> CompletableFuture.completedFuture(null);
+            case SUCCEEDED -> ended(payment.order().paymentHash(), FeeHistory.Status.SUCCEEDED, payment.feeMsat());
+            case FAILED -> ended(payment.order().paymentHash(), FeeHistory.Status.FAILED, 0);
+            case IN_FLIGHT -> CompletableFuture.completedFuture(null);
         };
     }
 
@@ -132,27 +136,5 @@ final class Rebalancer {
             services.tables().feeHistory().ended(paymentHash, status, feeMsat);
             return null;
         });
-    }
-
-    private static CompletableFuture<Payment> first(Function<Updates<Payment>, Subscription> subscribe) {
-        CompletableFuture<Payment> first = new CompletableFuture<>();
-        Subscription subscription = subscribe.apply(new Updates<>() {
-            @Override
-            public void next(Payment payment) {
-                first.complete(payment);
-            }
-
-            @Override
-            public void completed() {
-                failed(new IllegalStateException("the payment's updates have ended before the first"));
-            }
-
-            @Override
-            public void failed(Throwable cause) {
-                first.completeExceptionally(cause);
-            }
-        });
-        first.whenComplete((_, _) -> subscription.cancel());
-        return first;
     }
 }

@@ -20,6 +20,17 @@ public record InvoiceView(StoredInvoice invoice, long revision, InvoiceStatus st
         this(invoice, revision, status, paidMsat, settledAtMs, List.of());
     }
 
+    /** Whether it is still open, and too old to be paid. */
+    public boolean isOverdue(long nowMs) {
+        return status == InvoiceStatus.OPEN && invoice.isExpired(nowMs);
+    }
+
+    /** An overdue invoice counts as cancelled, as in lnd. */
+    public InvoiceView asOf(long nowMs) {
+        return isOverdue(nowMs) ? new InvoiceView(invoice, revision, InvoiceStatus.CANCELED, paidMsat, settledAtMs,
+                htlcs) : this;
+    }
+
     /** Whether its HTLCs have the preimage, and not all of them are final. */
     public boolean isPendingSettle() {
         return status == InvoiceStatus.ACCEPTED && invoice.preimage().isPresent();

@@ -18,10 +18,17 @@ import lnhub.protocol.units.Bytes32;
 public record NewInvoice(OptionalLong amountMsat, String description, Optional<Bytes32> descriptionHash,
         Optional<Bytes32> preimage, long expirySeconds, int minFinalCltvExpiryDelta, List<RoutingHint> hints,
         List<FallbackAddress> fallbacks) {
+    /** As in lnd. */
+    public static final int DEFAULT_FINAL_DELTA = 80;
 
     public NewInvoice {
         hints = List.copyOf(hints);
         fallbacks = List.copyOf(fallbacks);
+    }
+
+    public NewInvoice withHints(List<RoutingHint> others) {
+        return new NewInvoice(amountMsat, description, descriptionHash, preimage, expirySeconds,
+                minFinalCltvExpiryDelta, others, fallbacks);
     }
 
     /** Without the preimage. */

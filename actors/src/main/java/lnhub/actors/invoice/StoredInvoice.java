@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.invoice.Invoice;
+import lnhub.protocol.invoice.InvoiceCodec;
+import lnhub.protocol.invoice.MalformedInvoice;
 import lnhub.protocol.units.Bytes32;
 
 /**
@@ -52,6 +54,15 @@ public record StoredInvoice(Bytes32 paymentHash, Optional<Bytes32> preimage, Byt
 
     public boolean isKeysend() {
         return paymentRequest.isEmpty();
+    }
+
+    /** What its BOLT 11 text says; empty for a keysend. */
+    public Optional<Invoice> decoded() {
+        try {
+            return isKeysend() ? Optional.empty() : Optional.of(InvoiceCodec.decode(paymentRequest));
+        } catch (MalformedInvoice impossible) {
+            throw new IllegalStateException("an invoice of ours cannot be read", impossible);
+        }
     }
 
     boolean isExpired(long nowMs) {

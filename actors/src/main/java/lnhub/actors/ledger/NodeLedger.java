@@ -1,7 +1,6 @@
 package lnhub.actors.ledger;
 
 import java.time.Clock;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,27 +15,33 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import lnhub.actors.Questions;
-import lnhub.actors.api.Invoice;
-import lnhub.actors.api.LedgerApi;
-import lnhub.actors.api.Refused;
 import lnhub.actors.books.PaymentBookings;
 import lnhub.actors.invoice.InvoiceAnswer;
 import lnhub.actors.invoice.InvoiceStatus;
 import lnhub.actors.invoice.InvoiceView;
+import lnhub.actors.invoice.ListedInvoice;
 import lnhub.actors.invoice.StoredInvoice;
 import lnhub.actors.ledger.LedgerList.Listed;
 import lnhub.actors.payment.PaymentView;
+import lnhub.actors.services.Refusals;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.tables.Ledger;
 import lnhub.persistence.tables.Ledger.State;
 import lnhub.protocol.units.Bytes32;
 
-/** The lists of payments and invoices in the words of the API. @param expire as {@code Invoices.expire} */
+/**
+ * The node's payments and invoices by pages. Both are numbered in the order in which they began, and a page is in that
+ * order whichever way it is read.
+ *
+ * @param expire as {@code Invoices.expire}
+ */
 public record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> invoiced, PaymentCuts cuts, Clock clock,
-        Function<Bytes32, CompletionStage<InvoiceAnswer>> expire) implements LedgerApi {
+        Function<Bytes32, CompletionStage<InvoiceAnswer>> expire) {
     /** Anybody may leave a shop with thousands of unpaid invoices, and the channels write to the same journal. */
     private static final int ASKED_AT_ONCE = 16;
-    private static final Set<State> ALL = Set.of(State.OPEN, State.SUCCEEDED, State.FAILED);
+    /** A page of large records may have fewer: whoever goes on from its last number misses nothing. */
+    public static final int MAX_PAGE = 5_000;
+    public static final Set<State> ANY_STATE = Set.of(State.OPEN, State.SUCCEEDED, State.FAILED);
 
     public static NodeLedger of(DataSource database, KryoCodec codec, Executor threads, Clock clock,
             Function<Bytes32, CompletionStage<InvoiceAnswer>> expire) {
@@ -73,49 +78,48 @@ public record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> i
                 Optional.of(invoice.paymentSecret()), codec.encode(view));
     }
 
-    private static Ledger.Query query(Pages pages, Set<State> states) {
-        return new Ledger.Query(states, pages.offset(), pages.backwards(), pages.from().map(Instant::toEpochMilli)
-                .orElse(0L), pages.to().map(Instant::toEpochMilli).orElse(Ledger.NEVER), pages.limit());
+    public CompletionStage<List<Listed<PaymentView>>> payments(Ledger.Query query) {
+        return paid.page(query, OptionalLong.empty());
     }
 
-    @Override
-    public CompletionStage<PaymentPage> payments(Pages pages, boolean incomplete, boolean count) {
-        Set<State> states = incomplete ? ALL : Set.of(State.SUCCEEDED);
-        CompletionStage<OptionalLong> total = count ? paid.count().thenApply(OptionalLong::of)
-                : CompletableFuture.completedFuture(OptionalLong.empty());
-        return paid.page(query(pages, states), OptionalLong.empty()).thenCombine(total, (page, all) -> new PaymentPage(
-                page.stream().map(each -> NodePayments.payment(each.view(), each.number())).toList(), all));
+    public CompletionStage<Long> paymentCount() {
+        return paid.count();
     }
 
-    @Override
+    /**
+     * Takes a payment off the list; it is still never paid twice. Refuses with NOT_FOUND, and with FAILED_PRECONDITION
+     * while it is in flight.
+     *
+     * @param onlyFailedAttempts whether it stays, without those
+     */
     public CompletionStage<Void> deletePayment(Bytes32 paymentHash, boolean onlyFailedAttempts) {
         return paid.written().thenCompose(all -> cuts.one(paymentHash, onlyFailedAttempts));
     }
 
-    @Override
+    /** The same for all that are not in flight. @return how many are gone; none when only attempts were to go */
     public CompletionStage<Integer> deletePayments(boolean onlyFailed, boolean onlyFailedAttempts) {
         return paid.written().thenCompose(all -> cuts.all(onlyFailed, onlyFailedAttempts));
     }
 
-    @Override
-    public CompletionStage<List<Invoice>> invoices(Pages pages, boolean pending) {
-        Set<State> states = pending ? Set.of(State.OPEN) : ALL;
-        Clock asked = Clock.fixed(clock.instant(), clock.getZone());
-        return invoiced.page(query(pages, states), pending ? OptionalLong.of(asked.millis()) : OptionalLong.empty())
-                .thenCompose(page -> certain(page, asked))
-                .thenApply(page -> page.stream().map(each -> NodeInvoices.invoice(each, asked)).toList());
+    /** A query that leaves out the failed invoices leaves out the expired ones too. */
+    public CompletionStage<List<ListedInvoice>> invoices(Ledger.Query query) {
+        long askedMs = clock.millis();
+        OptionalLong expiredBy = query.states().contains(State.FAILED) ? OptionalLong.empty()
+                : OptionalLong.of(askedMs);
+        return invoiced.page(query, expiredBy).thenCompose(page -> certain(page, askedMs))
+                .thenApply(page -> asOf(page, askedMs));
     }
 
     /** One that is open here and too old may be paid in the journal. It is asked once: its answer is listed. */
-    private CompletionStage<List<Listed<InvoiceView>>> certain(List<Listed<InvoiceView>> page, Clock asked) {
+    private CompletionStage<List<Listed<InvoiceView>>> certain(List<Listed<InvoiceView>> page, long askedMs) {
         List<CompletableFuture<Listed<InvoiceView>>> all = new ArrayList<>();
         Queue<CompletableFuture<?>> turns = new ArrayDeque<>(
                 Collections.nCopies(ASKED_AT_ONCE, CompletableFuture.completedFuture(null)));
         for (Listed<InvoiceView> each : page) {
-            if (NodeInvoices.isCertain(each.view(), asked)) {
+            if (!each.view().isOverdue(askedMs)) {
                 all.add(CompletableFuture.completedFuture(each));
             } else {
-                all.add(turns.remove().thenCompose(turn -> NodeInvoices.certain(each.view(), asked, expire))
+                all.add(turns.remove().thenCompose(turn -> NodeInvoices.certain(each.view(), askedMs, expire))
                         .thenCompose(invoiced::find));
                 turns.add(all.getLast());
             }
@@ -124,21 +128,23 @@ public record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> i
                 .thenApply(done -> all.stream().map(CompletableFuture::join).toList());
     }
 
-    @Override
-    public CompletionStage<List<Invoice>> settledInvoices(long after, int limit) {
-        return invoiced.succeeded(after, limit).thenApply(page ->
-                page.stream().map(each -> NodeInvoices.invoice(each, clock)).toList());
+    private static List<ListedInvoice> asOf(List<Listed<InvoiceView>> page, long nowMs) {
+        return page.stream().map(each -> NodeInvoices.asOf(each, nowMs)).toList();
     }
 
-    @Override
+    /** In the order of settling. @param after the settle index that the page follows */
+    public CompletionStage<List<ListedInvoice>> settledInvoices(long after, int limit) {
+        return invoiced.succeeded(after, limit).thenApply(page -> asOf(page, clock.millis()));
+    }
+
+    /** 0 if none was paid. */
     public CompletionStage<Long> lastSettleIndex() {
         return invoiced.lastSuccess();
     }
 
-    @Override
-    public CompletionStage<Invoice> invoiceAt(Bytes32 address) {
-        return invoiced.findByAddress(address).thenApply(found -> NodeInvoices.invoice(found.orElseThrow(() ->
-                new Refused(Refused.Code.NOT_FOUND, "there is no invoice with this payment address")),
-                clock));
+    /** The payment hash of the invoice with this payment secret, which lnd calls its address. */
+    public CompletionStage<Bytes32> invoiceAt(Bytes32 address) {
+        return invoiced.findByAddress(address).thenApply(found -> found.orElseThrow(() ->
+                Refusals.notFound("there is no invoice with this payment address")).view().invoice().paymentHash());
     }
 }

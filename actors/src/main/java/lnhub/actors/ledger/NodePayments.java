@@ -1,71 +1,99 @@
 package lnhub.actors.ledger;
 
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import lnhub.actors.api.AttemptFailure;
-import lnhub.actors.api.AttemptStatus;
-import lnhub.actors.api.Hop;
-import lnhub.actors.api.Payment;
-import lnhub.actors.api.PaymentStatus;
+import java.util.function.Predicate;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.Route;
-import lnhub.actors.api.RoutingApi.RoutedHtlc;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.entity.SecretSource;
-import lnhub.actors.payment.Attempt;
-import lnhub.actors.payment.PaymentEvent;
-import lnhub.actors.payment.PaymentFailure;
+import lnhub.actors.ledger.LedgerList.Listed;
+import lnhub.actors.news.Source;
 import lnhub.actors.payment.PaymentListener;
+import lnhub.actors.payment.PaymentListener.Refusal;
 import lnhub.actors.payment.PaymentOrder;
 import lnhub.actors.payment.PaymentView;
 import lnhub.actors.payment.Payments;
 import lnhub.actors.payment.RouteFinder;
-import lnhub.actors.payment.RouteHop;
-import lnhub.actors.services.PaymentApi;
 import lnhub.actors.services.Refusals;
-import lnhub.protocol.blinding.BlindedTail;
-import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.units.Bytes32;
-import lnhub.protocol.units.ChannelRef;
 
-/** The node's payments in the words of its API. @param tails where a blinded path begins for us, if that is known */
-public record NodePayments(Payments payments, SecretSource secrets, LedgerList<PaymentView> list,
-        Function<PaymentPath, Optional<BlindedTail>> tails) implements PaymentApi {
+/**
+ * The node's payments with their numbers in the ledger; 0 where the ledger does not answer in time. Every change of a
+ * payment is one update, and the last one is over. Cancelling a subscription stops the updates, never the payment.
+ */
+public class NodePayments {
+    private final Payments payments;
+    private final SecretSource secrets;
+    private final LedgerList<PaymentView> list;
+    private final Source<PaymentView> changes;
 
-    @Override
-    public Subscription pay(Order order, Updates<Payment> updates) {
-        return payments.pay(wanted(order), listener(updates))::run;
+    /** @param changes of the payments of all processes */
+    public NodePayments(Payments payments, SecretSource secrets, LedgerList<PaymentView> list,
+            Source<PaymentView> changes) {
+        this.payments = payments;
+        this.secrets = secrets;
+        this.list = list;
+        this.changes = changes;
     }
 
-    @Override
-    public Subscription payOver(Order order, ChannelRef channel, List<RoutedHtlc> route,
-            Updates<Payment> updates) {
-        List<RouteHop> hops = route.stream().map(htlc -> new RouteHop(htlc.nodeId(), htlc.shortChannelId(),
-                htlc.amountMsat(), htlc.cltvExpiry())).toList();
-        return payments.payOver(wanted(order), new RouteFinder.Path(channel, hops), listener(updates))::run;
+    /** For a new {@link PaymentOrder}. */
+    public Bytes32 requestId() {
+        return secrets.next();
     }
 
-    private PaymentOrder wanted(Order order) {
-        List<BlindedTail> blinded = order.blindedPaths().stream().flatMap(path -> tails.apply(path).stream()).toList();
-        Refusals.check(blinded.isEmpty() == order.blindedPaths().isEmpty(),
-                "the invoice's blinded paths begin at channels that this node does not know, or end at this node");
-        return new PaymentOrder(secrets.next(), order.paymentHash(), order.destination(),
-                order.amountMsat(), order.finalCltvExpiryDelta(), order.paymentSecret(), order.paymentMetadata(),
-                order.hints(), order.paymentRequest(), new PaymentOrder.Limits(order.maxFeeMsat(),
-                        order.maxCltvExpiryDelta(), order.timeoutMs(), order.outgoingChannels(), order.maxParts(),
-                        order.lastHop(), order.maxPartMsat()), order.records(), blinded);
+    /** Refuses with ALREADY_EXISTS when a payment of the same hash is in flight or has succeeded. */
+    public Subscription pay(PaymentOrder order, Updates<Listed<PaymentView>> updates) {
+        return payments.pay(order, listener(updates))::run;
     }
 
-    @Override
-    public Subscription track(Bytes32 paymentHash, Updates<Payment> updates) {
+    /** The same over this path, and over others only as far as the order's limits allow. */
+    public Subscription payOver(PaymentOrder order, RouteFinder.Path path, Updates<Listed<PaymentView>> updates) {
+        return payments.payOver(order, path, listener(updates))::run;
+    }
+
+    /** The payment as it is now, then its changes. Refuses with NOT_FOUND. */
+    public Subscription track(Bytes32 paymentHash, Updates<Listed<PaymentView>> updates) {
         return payments.track(paymentHash, listener(updates))::run;
     }
 
-    private PaymentListener listener(Updates<Payment> updates) {
+    /** Every change of every payment, from now on. */
+    public Subscription trackAll(Updates<Listed<PaymentView>> updates) {
+        return changes.listen(new IndexedPayments(list::number, updates::next))::run;
+    }
+
+    /** The payment as it is now. Refuses with NOT_FOUND. */
+    public CompletableFuture<PaymentView> lookup(Bytes32 paymentHash) {
+        return first(_ -> true, updates -> track(paymentHash, updates));
+    }
+
+    /** The first update that is wanted. The subscription ends with the future, however that ends. */
+    public static CompletableFuture<PaymentView> first(Predicate<PaymentView> wanted,
+            Function<Updates<Listed<PaymentView>>, Subscription> subscribe) {
+        CompletableFuture<PaymentView> first = new CompletableFuture<>();
+        Subscription subscription = subscribe.apply(new Updates<>() {
+            @Override
+            public void next(Listed<PaymentView> payment) {
+                if (wanted.test(payment.view())) {
+                    first.complete(payment.view());
+                }
+            }
+
+            @Override
+            public void completed() {
+                failed(new IllegalStateException("the payment's updates have ended early"));
+            }
+
+            @Override
+            public void failed(Throwable cause) {
+                first.completeExceptionally(cause);
+            }
+        });
+        first.whenComplete((_, _) -> subscription.cancel());
+        return first;
+    }
+
+    private PaymentListener listener(Updates<Listed<PaymentView>> updates) {
         IndexedPayments indexed = new IndexedPayments(list::number, updates::next);
         return new PaymentListener() {
             @Override
@@ -86,69 +114,11 @@ public record NodePayments(Payments payments, SecretSource secrets, LedgerList<P
     }
 
     /** By lnd's words, to the letter, clients know what has not failed: for other errors they pay again, or refund. */
-    static Refused refusal(PaymentListener.Refusal reason) {
+    public static Refused refusal(PaymentListener.Refusal reason) {
         return switch (reason) {
             case IN_FLIGHT -> new Refused(Refused.Code.ALREADY_EXISTS, "payment is in transition");
             case PAID -> new Refused(Refused.Code.ALREADY_EXISTS, "invoice is already paid");
-            case NOT_FOUND -> new Refused(Refused.Code.NOT_FOUND, "payment isn't initiated");
+            case NOT_FOUND -> Refusals.notFound("payment isn't initiated");
         };
-    }
-
-    /** @param number in the ledger, 0 when that is not known */
-    static Payment payment(PaymentView view, long number) {
-        PaymentOrder order = view.order();
-        return new Payment(order.paymentHash(), view.preimage(), order.paymentRequest(), order.amountMsat(),
-                view.feeMsat(), switch (view.status()) {
-                    case IN_FLIGHT -> PaymentStatus.IN_FLIGHT;
-                    case SUCCEEDED -> PaymentStatus.SUCCEEDED;
-                    case FAILED -> PaymentStatus.FAILED;
-                }, view.failure().map(NodePayments::failure).orElse(lnhub.actors.api.PaymentFailure.NONE),
-                Instant.ofEpochMilli(view.startedAtMs()), number,
-                view.attempts().stream().map(attempt -> attempt(attempt, order)).toList(), order.paymentSecret(),
-                order.records());
-    }
-
-    private static lnhub.actors.api.PaymentFailure failure(PaymentFailure failure) {
-        return switch (failure) {
-            case TIMEOUT -> lnhub.actors.api.PaymentFailure.TIMEOUT;
-            case NO_ROUTE -> lnhub.actors.api.PaymentFailure.NO_ROUTE;
-            case ERROR -> lnhub.actors.api.PaymentFailure.ERROR;
-            case INCORRECT_PAYMENT_DETAILS -> lnhub.actors.api.PaymentFailure.INCORRECT_PAYMENT_DETAILS;
-            case INSUFFICIENT_BALANCE -> lnhub.actors.api.PaymentFailure.INSUFFICIENT_BALANCE;
-        };
-    }
-
-    private static lnhub.actors.api.Attempt attempt(Attempt attempt, PaymentOrder order) {
-        PaymentEvent.AttemptStarted start = attempt.start();
-        Route route = route(start);
-        Instant started = Instant.ofEpochMilli(start.atMs());
-        if (attempt.end().isEmpty()) {
-            return new lnhub.actors.api.Attempt(start.number(), AttemptStatus.IN_FLIGHT, route, started,
-                    Optional.empty(),
-                    Optional.empty());
-        }
-        return switch (attempt.end().get()) {
-            case PaymentEvent.AttemptFailed failed -> new lnhub.actors.api.Attempt(start.number(), AttemptStatus.FAILED,
-                    route,
-                    started, Optional.of(Instant.ofEpochMilli(failed.atMs())),
-                    Optional.of(new AttemptFailure(failed.code(), failed.source())));
-            case PaymentEvent.PaymentSucceeded paid -> new lnhub.actors.api.Attempt(start.number(),
-                    AttemptStatus.SUCCEEDED,
-                    route, started, Optional.of(Instant.ofEpochMilli(paid.atMs())), Optional.empty());
-        };
-    }
-
-    /** A hop's amount to forward is what its next HTLC carries; the last one keeps what it gets. */
-    private static Route route(PaymentEvent.AttemptStarted start) {
-        List<RouteHop> hops = start.hops();
-        List<Hop> shown = new ArrayList<>(hops.size());
-        for (int i = 0; i < hops.size(); i++) {
-            RouteHop hop = hops.get(i);
-            RouteHop sent = hops.get(Math.min(i + 1, hops.size() - 1));
-            shown.add(new Hop(hop.shortChannelId(), hop.nodeId(), 0, sent.amountMsat(),
-                    hop.amountMsat() - sent.amountMsat(), (int) sent.cltvExpiry()));
-        }
-        return new Route(hops.getFirst().amountMsat(), start.feeMsat(),
-                (int) hops.getFirst().cltvExpiry(), shown);
     }
 }

@@ -1,4 +1,4 @@
 /**
- * The lists of payments and invoices in the database, and the answers to the API that are read from them.
+ * The lists of payments and invoices in the database, which number them for the API.
  */
 package lnhub.actors.ledger;

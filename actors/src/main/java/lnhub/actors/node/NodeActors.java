@@ -68,7 +68,6 @@ import lnhub.actors.entity.SecretSource;
 import lnhub.actors.fees.FeeActor;
 import lnhub.actors.fees.FeeCalls;
 import lnhub.actors.fees.FeeServices;
-import lnhub.actors.fees.Payer;
 import lnhub.actors.forward.HoldingRelay;
 import lnhub.actors.forward.HubRelay;
 import lnhub.actors.forward.NodeChannels;
@@ -102,7 +101,7 @@ import lnhub.actors.offer.PathEntrances;
 import lnhub.actors.onionmessage.AddressedMessage;
 import lnhub.actors.onionmessage.OnionRelay;
 import lnhub.actors.payment.GraphRouteFinder;
-import lnhub.actors.payment.LearnedPairs;
+import lnhub.actors.payment.MissionControl;
 import lnhub.actors.payment.PatientFinder;
 import lnhub.actors.payment.PaymentNews;
 import lnhub.actors.payment.PaymentPorts;
@@ -202,7 +201,7 @@ public final class NodeActors {
     private final SecretSource secrets;
     private final ActorRef<GossipCommand> gossip;
     private final NodeLedger ledger;
-    private final LearnedPairs experience;
+    private final MissionControl missionControl;
     private final Invoices invoices;
     private final Payments payments;
     private final OwnPortrait portrait;
@@ -270,7 +269,8 @@ public final class NodeActors {
                         new PaymentBookings(outside.database(), codec), tables.blocking()),
                 view -> feeds.tell(view, ledger.invoiced()),
                 () -> AkkaKryoSerializer.registry(system).clusterVersion().allows(Capability.INVOICE_RECEIPTS));
-        this.experience = LearnedPairs.open(outside.database(), system.dispatchers().lookup(ASKING), settings.clock());
+        this.missionControl = MissionControl.open(outside.database(), system.dispatchers().lookup(ASKING),
+                settings.clock());
         Set<ChannelRef> open = tables.open();
         this.payments = Payments.start(system, new PaymentPorts(nodeId, routeFinder(open), this::tell, secrets,
                 settings.clock(), ledger.paid(), PaymentPorts.Settings.DEFAULT, new PaymentNews(this::paymentChanged)));
@@ -354,7 +354,7 @@ public final class NodeActors {
     }
 
     private void paymentChanged(PaymentView payment) {
-        experience.learn(payment);
+        missionControl.learn(payment);
         feeds.payments().tell(payment);
     }
 
@@ -378,7 +378,7 @@ public final class NodeActors {
 
     private PatientFinder routeFinder(Set<ChannelRef> open) {
         return new PatientFinder(new GraphRouteFinder(nodeId, graph::graph, directory, graph::peerUpdate,
-                outside.view()::height, experience::penalties, system.executionContext()), directory, open,
+                outside.view()::height, missionControl::penalties, system.executionContext()), directory, open,
                 settings.clock(), () -> outside.view().heard().isAfter(Instant.EPOCH));
     }
 
@@ -518,10 +518,31 @@ public final class NodeActors {
                 new ApiServices.ChainAccess(outside.chain(), outside.view(), outside.wallet()),
                 new ApiServices.Network(graph::graph, graph::isSynced, graph.fundings(), graph::peerUpdate,
                         shortChannelId -> graph.ownUpdate(shortChannelId, nodeId), portrait),
-                new NodePayments(payments, secrets, ledger.paid(), entrances::tail),
-                new NodeInvoices(invoices, ledger.invoiced(), settings.clock(), outside.view()::likelyHeight),
-                ledger, experience, feeds.forApi(settings.interceptorRequired(), ledger.paid()::number), seal,
-                keptBackup, nodeSigner, stop, offers);
+                feeds.forApi(settings.interceptorRequired()), seal, keptBackup, nodeSigner, stop);
+    }
+
+    public NodeLedger ledger() {
+        return ledger;
+    }
+
+    public NodeInvoices nodeInvoices() {
+        return new NodeInvoices(invoices, ledger.invoiced(), settings.clock(), outside.view()::likelyHeight);
+    }
+
+    public NodePayments nodePayments() {
+        return new NodePayments(payments, secrets, ledger.paid(), feeds.payments());
+    }
+
+    public PathEntrances entrances() {
+        return entrances;
+    }
+
+    public MissionControl missionControl() {
+        return missionControl;
+    }
+
+    public Offers offers() {
+        return offers;
     }
 
     public FeeCalls feeCalls() {
@@ -562,9 +583,10 @@ public final class NodeActors {
     }
 
     /** Unless it is off. */
-    public void startFeeEngine(Payer payer) {
+    public void startFeeEngine() {
         if (settings.fees().mode() != FeeSettings.Mode.OFF) {
-            system.systemActorOf(FeeActor.create(fees, payer, secrets, awakening::isOver, settings.tick()), "fees",
+            system.systemActorOf(FeeActor.create(fees, nodeInvoices(), nodePayments(), secrets, awakening::isOver,
+                    settings.tick()), "fees",
                     Props.empty());
         }
     }

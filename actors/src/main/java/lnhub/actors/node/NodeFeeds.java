@@ -2,9 +2,7 @@ package lnhub.actors.node;
 
 import akka.actor.typed.ActorSystem;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import lnhub.actors.BriefFailure;
 import lnhub.actors.api.NodePortrait;
 import lnhub.actors.api.PeerMessage;
@@ -16,9 +14,7 @@ import lnhub.actors.forward.HoldingRelay;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.invoice.InvoiceView;
 import lnhub.actors.invoice.ListedInvoice;
-import lnhub.actors.ledger.IndexedPayments;
 import lnhub.actors.ledger.LedgerList;
-import lnhub.actors.ledger.NodeInvoices;
 import lnhub.actors.news.ChannelNews;
 import lnhub.actors.news.ChannelReports;
 import lnhub.actors.news.Feed;
@@ -91,11 +87,8 @@ public record NodeFeeds(Feed<Tip> blocks, Feed<PeerPresence> peers, Feed<Channel
         }
     }
 
-    /** @param indexes of payments in the operator's list */
-    public ApiServices.News forApi(boolean programRequired, Function<PaymentView, CompletionStage<Long>> indexes) {
-        return new ApiServices.News(blocks, peers, channels, invoices.map(listed -> NodeInvoices.asRecorded(
-                new LedgerList.Listed<>(listed.view(), listed.number(), listed.settled()))),
-                listener -> payments.listen(new IndexedPayments(indexes, listener)), htlcs, transactions,
+    public ApiServices.News forApi(boolean programRequired) {
+        return new ApiServices.News(blocks, peers, channels, invoices, htlcs, transactions,
                 new ApiServices.Plugins(held, held::isWanted,
                         () -> held.wasWantedWithin(HoldingRelay.BACK_WITHIN), heard, said::tell, programRequired));
     }

@@ -2,7 +2,6 @@ package lnhub.actors.offer;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
@@ -11,11 +10,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import lnhub.actors.Questions;
-import lnhub.actors.api.OfferApi;
 import lnhub.actors.news.Feed;
 import lnhub.actors.peer.Allowance;
 import lnhub.actors.services.Refusals;
 import lnhub.persistence.tables.OwnOffers;
+import lnhub.persistence.tables.OwnOffers.Row;
 import lnhub.protocol.blinding.BlindedPath;
 import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.PrivateKey;
@@ -38,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The node's offers and those of others, for the API and for the onion messages that end here. For all threads. */
-public final class Offers implements OfferApi {
+public final class Offers {
     private static final Logger LOG = LoggerFactory.getLogger(Offers.class);
     private static final int MAX_TEXT_BYTES = Invoice.MAX_FIELD_SIZE;
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
@@ -57,6 +56,11 @@ public final class Offers implements OfferApi {
     private final Allowance answers = new Allowance(50, 10);
 
     public record Store(OwnOffers table, Questions blocking) {
+    }
+
+    /** @param amountMsat empty: the payer chooses */
+    public record NewOffer(Optional<Long> amountMsat, String description, Optional<String> issuer,
+            Optional<Long> expirySeconds) {
     }
 
     /** @param key that seals offers; the same in all processes, and not that of the invoices */
@@ -112,7 +116,7 @@ public final class Offers implements OfferApi {
     }
 
     private CompletionStage<Boolean> isDisabled(Bolt12Offer offer) {
-        return store.blocking.ask(() -> store.table.find(offer.id()).filter(OwnOffers.Row::disabled).isPresent());
+        return store.blocking.ask(() -> store.table.find(offer.id()).filter(Row::disabled).isPresent());
     }
 
     private void answer(InvoiceRequest request, boolean disabled, BlindedPath replyPath) {
@@ -144,8 +148,8 @@ public final class Offers implements OfferApi {
         return invoices.write(request, amountMsat, now(), over);
     }
 
-    @Override
-    public CompletionStage<Own> add(NewOffer wanted) {
+    /** It is answered until it expires or is disabled. */
+    public CompletionStage<Row> add(NewOffer wanted) {
         wanted.amountMsat().ifPresent(amount -> Refusals.within("the amount in millisatoshi", amount,
                 OfferInvoices.LEAST_MSAT, Invoice.MAX_AMOUNT_MSAT));
         wanted.expirySeconds().ifPresent(it -> Refusals.within("the expiry in seconds", it, 1, LONGEST_EXPIRY_SECONDS));
@@ -155,7 +159,7 @@ public final class Offers implements OfferApi {
                 wanted.amountMsat(), wanted.description(), wanted.issuer(),
                 wanted.expirySeconds().map(seconds -> now() + seconds));
         return store.blocking.ask(() -> {
-            Own offer = stored(text);
+            Row offer = stored(text);
             if (offer.disabled()) {
                 throw Refusals.precondition("this very offer was disabled: give it another description or an expiry");
             }
@@ -163,31 +167,26 @@ public final class Offers implements OfferApi {
         });
     }
 
-    private Own stored(String text) throws SQLException {
-        Bytes32 id = decode(text).offer().id();
+    private Row stored(String text) throws SQLException {
+        Bytes32 id = decode(text).id();
         store.table.add(id, text, clock.millis());
-        return own(store.table.find(id).orElseThrow());
+        return store.table.find(id).orElseThrow();
     }
 
-    private Own own(OwnOffers.Row row) {
-        return new Own(row.number(), row.text(), decode(row.text()), Instant.ofEpochMilli(row.createdMs()),
-                row.disabled());
-    }
-
-    @Override
-    public CompletionStage<List<Own>> list(long after, int limit) {
+    /** The oldest first. @param after the number of the last one of the page before; 0 for the first page */
+    public CompletionStage<List<Row>> list(long after, int limit) {
         Refusals.within("the number of offers", limit, 1, OwnOffers.MAX_LIMIT);
-        return store.blocking.ask(() -> store.table.page(after, limit).stream().map(this::own).toList());
+        return store.blocking.ask(() -> store.table.page(after, limit));
     }
 
-    @Override
-    public CompletionStage<Own> disable(String offer) {
+    /** An offer from a release that stored none gets its row now. @param offer its id in hexadecimal, or its text */
+    public CompletionStage<Row> disable(String offer) {
         boolean byId = offer.strip().matches("[0-9a-fA-F]{64}");
-        Refusals.check(byId || decode(offer).own(), "another node has made this offer");
+        Refusals.check(byId || isOwn(decode(offer)), "another node has made this offer");
         return store.blocking.ask(() -> {
-            Bytes32 id = byId ? Bytes32.fromHex(offer.strip()) : stored(Bolt12Text.bare(offer)).decoded().offer().id();
+            Bytes32 id = byId ? Bytes32.fromHex(offer.strip()) : stored(Bolt12Text.bare(offer)).id();
             store.table.disable(id);
-            return own(store.table.find(id).orElseThrow(() -> Refusals.notFound("no offer has the id " + id)));
+            return store.table.find(id).orElseThrow(() -> Refusals.notFound("no offer has the id " + id));
         });
     }
 
@@ -195,12 +194,19 @@ public final class Offers implements OfferApi {
         Refusals.read(what, text, typed -> WrittenText.checked(typed, MAX_TEXT_BYTES));
     }
 
-    @Override
-    public Decoded decode(String pasted) {
+    public boolean isOwn(Bolt12Offer offer) {
+        return offer.isSealedWith(key);
+    }
+
+    public boolean isExpired(Bolt12Offer offer) {
+        return offer.isExpired(now());
+    }
+
+    /** Also one that has expired, or is for another network. */
+    public Bolt12Offer decode(String pasted) {
         String text = Bolt12Text.bare(pasted);
         try {
-            Bolt12Offer offer = Bolt12Offer.decode(text);
-            return new Decoded(offer, offer.isExpired(now()), offer.isSealedWith(key));
+            return Bolt12Offer.decode(text);
         } catch (MalformedMessage malformed) {
             throw Refusals.invalid("not an offer: "
                     + otherKind(InvoiceText.bare(text)).map(kind -> "it is " + kind).orElse(malformed.getMessage()));
@@ -213,16 +219,16 @@ public final class Offers implements OfferApi {
                 : InvoiceText.otherKind(text).filter(_ -> !lower.startsWith("lno1"));
     }
 
-    @Override
+    /** The invoice is paid like any other. */
     public CompletionStage<Bolt12Invoice> fetchInvoice(String text, InvoiceRequest.Wanted wanted, Duration timeout) {
-        Decoded decoded = decode(text);
+        Bolt12Offer offer = decode(text);
         Refusals.within("the timeout in seconds", timeout.toSeconds(), 1, LONGEST_WAIT.toSeconds());
         wanted.note().ifPresent(note -> checkText("the payer's note", note));
         PrivateKey payerKey = messenger.freshKey();
         try {
-            InvoiceRequest request = InvoiceRequest.of(decoded.offer(), wanted, chain, payerKey, now());
-            return !decoded.own() ? fetcher.fetch(request, payerKey, timeout)
-                    : isDisabled(decoded.offer()).thenApply(disabled -> ownInvoice(request, disabled));
+            InvoiceRequest request = InvoiceRequest.of(offer, wanted, chain, payerKey, now());
+            return !isOwn(offer) ? fetcher.fetch(request, payerKey, timeout)
+                    : isDisabled(offer).thenApply(disabled -> ownInvoice(request, disabled));
         } catch (MalformedMessage | IllegalArgumentException unusable) {
             throw Refusals.invalid(unusable.getMessage());
         }
@@ -234,10 +240,5 @@ public final class Offers implements OfferApi {
         } catch (MalformedMessage | IllegalArgumentException unusable) {
             throw Refusals.invalid(unusable.getMessage());
         }
-    }
-
-    @Override
-    public Optional<Bytes> ownPathId(PaymentPath path) {
-        return messenger.entrances().pathId(path.path());
     }
 }

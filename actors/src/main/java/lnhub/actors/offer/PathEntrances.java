@@ -44,7 +44,7 @@ public record PathEntrances(PublicKey nodeId, Unblinder key, Supplier<Graph> gra
     }
 
     /** What a path of this node alone says to it. */
-    Optional<Bytes> pathId(BlindedPath path) {
+    public Optional<Bytes> pathId(BlindedPath path) {
         Optional<RouteBlinding.Unblinded> opened =
                 key.unblind(path.firstPathKey(), path.hops().getFirst().encryptedRecipientData());
         try {

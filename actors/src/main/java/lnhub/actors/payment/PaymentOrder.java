@@ -63,6 +63,10 @@ public record PaymentOrder(Bytes32 requestId, Bytes32 paymentHash, PublicKey des
         public Limits(long maxFeeMsat, int maxCltvExpiryDelta, long timeoutMs, List<ShortChannelId> outgoingChannels) {
             this(maxFeeMsat, maxCltvExpiryDelta, timeoutMs, outgoingChannels, 1, Optional.empty(), Long.MAX_VALUE);
         }
+
+        public Limits withParts(int parts, long partMsat) {
+            return new Limits(maxFeeMsat, maxCltvExpiryDelta, timeoutMs, outgoingChannels, parts, lastHop, partMsat);
+        }
     }
 
     public PaymentOrder {

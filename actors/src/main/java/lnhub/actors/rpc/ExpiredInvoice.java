@@ -1,25 +1,26 @@
 package lnhub.actors.rpc;
 
 import java.time.Instant;
-import lnhub.actors.api.Payment;
-import lnhub.actors.api.PaymentStatus;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Updates;
+import lnhub.actors.ledger.LedgerList.Listed;
+import lnhub.actors.payment.PaymentStatus;
+import lnhub.actors.payment.PaymentView;
 import lnhub.actors.services.Refusals;
 
 /**
  * Whoever pays an expired invoice may have done so before, and lost the answer. Told that it has expired he asks the
  * payee for another one, and pays twice: so he follows the payment that there is, unless that has failed.
  */
-final class ExpiredInvoice implements Updates<Payment> {
+final class ExpiredInvoice implements Updates<Listed<PaymentView>> {
     private final String paymentRequest;
-    private final Updates<Payment> payer;
+    private final Updates<Listed<PaymentView>> payer;
     private final Refused refusal;
     private boolean underWay;
     private boolean refused;
 
     /** @param expiresAt seconds since the epoch */
-    ExpiredInvoice(String paymentRequest, long expiresAt, Updates<Payment> payer) {
+    ExpiredInvoice(String paymentRequest, long expiresAt, Updates<Listed<PaymentView>> payer) {
         this.paymentRequest = paymentRequest;
         this.payer = payer;
         // In lnd's words, which clients look for.
@@ -27,11 +28,11 @@ final class ExpiredInvoice implements Updates<Payment> {
     }
 
     @Override
-    public void next(Payment payment) {
+    public void next(Listed<PaymentView> payment) {
         if (refused) {
             return;
         }
-        if (!underWay && (payment.status() == PaymentStatus.FAILED || isOfAnother(payment))) {
+        if (!underWay && (payment.view().status() == PaymentStatus.FAILED || isOfAnother(payment.view()))) {
             refused = true;
             payer.failed(refusal);
             return;
@@ -41,8 +42,8 @@ final class ExpiredInvoice implements Updates<Payment> {
     }
 
     /** Anybody can make an invoice with a hash that he has seen, and would be shown the preimage. */
-    private boolean isOfAnother(Payment payment) {
-        return payment.paymentRequest().filter(paid -> !paid.equalsIgnoreCase(paymentRequest)).isPresent();
+    private boolean isOfAnother(PaymentView payment) {
+        return payment.order().paymentRequest().filter(paid -> !paid.equalsIgnoreCase(paymentRequest)).isPresent();
     }
 
     @Override

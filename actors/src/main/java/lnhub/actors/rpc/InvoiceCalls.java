@@ -1,7 +1,5 @@
 package lnhub.actors.rpc;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,19 +7,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import lnhub.actors.api.AddInvoice;
-import lnhub.actors.api.DecodedInvoice;
-import lnhub.actors.api.HoldInvoiceApi;
-import lnhub.actors.api.Invoice;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.invoice.ListedInvoice;
+import lnhub.actors.invoice.NewInvoice;
+import lnhub.actors.ledger.NodeInvoices;
+import lnhub.actors.ledger.NodeLedger;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.invoice.FallbackAddress;
+import lnhub.protocol.invoice.Invoice;
 import lnhub.protocol.invoice.InvoiceCodec;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.invoice.InvoiceText;
@@ -33,53 +32,63 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.WrittenText;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.MalformedMessage;
+import org.bitcoinj.base.BitcoinNetwork;
+import org.bitcoinj.base.LegacyAddress;
+import org.bitcoinj.base.SegwitAddress;
 
-/** Invoices: ours, and those we are shown (BOLT 11). */
-public final class InvoiceCalls implements HoldInvoiceApi {
+/** Makes and follows the node's invoices, and reads those of others. */
+public final class InvoiceCalls {
     private static final int MAX_TEXT = 7_089;
     private static final int MIN_FINAL_DELTA = 18;
-    private static final int DEFAULT_FINAL_DELTA = 80;
     private static final int MAX_FINAL_DELTA = 2_016;
-    private static final long MAX_EXPIRY_SECONDS = 366L * 24 * 3600;
 
     private final ApiServices services;
+    private final NodeInvoices invoices;
+    private final NodeLedger ledger;
 
-    public InvoiceCalls(ApiServices services) {
+    public InvoiceCalls(ApiServices services, NodeInvoices invoices, NodeLedger ledger) {
         this.services = services;
+        this.invoices = invoices;
+        this.ledger = ledger;
     }
 
-    public CompletionStage<Invoice> add(AddInvoice request) {
-        return add(request, Optional.empty());
-    }
-
-    @Override
-    public CompletionStage<Invoice> add(AddInvoice request, Bytes32 paymentHash) {
-        Refusals.check(request.preimage().isEmpty(), "a hold invoice is made without its preimage");
-        return add(request, Optional.of(paymentHash));
-    }
-
-    private CompletionStage<Invoice> add(AddInvoice request, Optional<Bytes32> held) {
-        Refusals.within("the amount in millisatoshi", request.amountMsat(), 0,
-                lnhub.protocol.invoice.Invoice.MAX_AMOUNT_MSAT);
-        Refusals.within("the expiry in seconds", request.expiry().toSeconds(), 1, MAX_EXPIRY_SECONDS);
+    /**
+     * @param holdHash     the payment hash of a hold invoice
+     * @param privateHints whether to add hints for the node's unannounced channels to those of the request
+     */
+    public CompletionStage<ListedInvoice> add(NewInvoice request, Optional<Bytes32> holdHash, boolean privateHints) {
         // Beside a description hash the memo is not written into the invoice.
         if (request.descriptionHash().isEmpty()) {
-            Refusals.read("the memo", request.description(),
-                    memo -> WrittenText.checked(memo, lnhub.protocol.invoice.Invoice.MAX_FIELD_SIZE));
+            Refusals.read("the memo", request.description(), memo -> WrittenText.checked(memo, Invoice.MAX_FIELD_SIZE));
         }
-        int delta = request.finalCltvExpiryDelta().orElse(DEFAULT_FINAL_DELTA);
-        Refusals.within("the final cltv_expiry_delta", delta, MIN_FINAL_DELTA, MAX_FINAL_DELTA);
-        List<FallbackAddress> fallback = request.fallbackAddress().stream().map(address -> Refusals.read(
-                "fallback address", address,
-                text -> FallbackAddress.ofScript(services.chain().wallet().scriptOf(text)))).toList();
-        return hints(request).thenCompose(hints -> Refusals.read("invoice", request,
-                wanted -> services.invoices().add(wanted, held, delta, hints, fallback)));
+        Refusals.within("the final cltv_expiry_delta", request.minFinalCltvExpiryDelta(), MIN_FINAL_DELTA,
+                MAX_FINAL_DELTA);
+        return hints(request, privateHints).thenCompose(hints ->
+                Refusals.read("invoice", request.withHints(hints), wanted -> invoices.add(wanted, holdHash)));
     }
 
-    /** The caller's, and if asked for the ways in over channels that the network does not know. */
-    private CompletionStage<List<RoutingHint>> hints(AddInvoice request) {
-        List<RoutingHint> given = RouteHints.given(request.givenHints());
-        List<NodeChannel> unannounced = !request.routeHints() ? List.of() : services.channels().all().all().stream()
+    /** Refuses an address of another network. */
+    public FallbackAddress parseAddress(String address) {
+        return Refusals.read("fallback address", address,
+                text -> FallbackAddress.ofScript(services.chain().wallet().scriptOf(text)));
+    }
+
+    /** The most preferred one, or "". */
+    public static String fallbackAddress(Invoice invoice) {
+        BitcoinNetwork network = NodeFacts.bitcoin(invoice.network());
+        return invoice.fallbackAddresses().stream().findFirst().map(fallback -> {
+            byte[] program = fallback.program().toArray();
+            return switch (fallback.version()) {
+                case FallbackAddress.P2PKH -> LegacyAddress.fromPubKeyHash(network, program).toBase58();
+                case FallbackAddress.P2SH -> LegacyAddress.fromScriptHash(network, program).toBase58();
+                default -> SegwitAddress.fromProgram(network, fallback.version(), program).toBech32();
+            };
+        }).orElse("");
+    }
+
+    private CompletionStage<List<RoutingHint>> hints(NewInvoice request, boolean privateHints) {
+        List<RoutingHint> given = request.hints();
+        List<NodeChannel> unannounced = !privateHints ? List.of() : services.channels().all().all().stream()
                 .filter(channel -> channel.usable() && !channel.params().announced()).toList();
         if (unannounced.isEmpty()) {
             return CompletableFuture.completedFuture(given);
@@ -91,9 +100,8 @@ public final class InvoiceCalls implements HoldInvoiceApi {
                     .filter(hint -> !given.contains(hint)).map(hint -> new RouteHints.Candidate(hint,
                             states.get(channel.ref()) instanceof Live live ? RouteHints.inboundMsat(live) : 0)))
                     .toList();
-            return Stream.concat(given.stream(),
-                    RouteHints.choose(candidates, request.amountMsat(), RouteHints.MAX - given.size()).stream())
-                    .toList();
+            return Stream.concat(given.stream(), RouteHints.choose(candidates, request.amountMsat().orElse(0),
+                    RouteHints.MAX - given.size()).stream()).toList();
         });
     }
 
@@ -104,23 +112,29 @@ public final class InvoiceCalls implements HoldInvoiceApi {
                 peer.feeProportionalMillionths(), peer.cltvExpiryDelta()))));
     }
 
-    public CompletionStage<Invoice> lookup(Bytes32 paymentHash) {
-        return services.invoices().lookup(paymentHash);
+    /**
+     * Invoices when they are added, and again when they are settled.
+     *
+     * @param added   the last add index that the caller knows: those after it come first; 0: only new ones
+     * @param settled the same for the settle index
+     */
+    public Subscription subscribe(long added, long settled, Updates<ListedInvoice> updates) {
+        return InvoicesStream.start(services, ledger, added, settled, updates);
     }
 
-    @Override
-    public CompletionStage<Invoice> settle(Bytes32 preimage) {
-        return services.invoices().settle(preimage);
-    }
-
-    @Override
-    public CompletionStage<Invoice> cancel(Bytes32 paymentHash) {
-        return services.invoices().cancel(paymentHash);
+    /** The invoice as it is, or once it exists, then each change of its status; the end when that is final. */
+    public Subscription subscribe(Bytes32 paymentHash, Updates<ListedInvoice> updates) {
+        return InvoiceStream.start(services, invoices::lookup, paymentHash, updates);
     }
 
     // --- others' ---
 
-    static lnhub.protocol.invoice.Invoice read(String pasted, NodeFacts node) {
+    /** A BOLT 11 or BOLT 12 invoice for the node's network, with its signature checked. */
+    public Invoice decode(String pasted) {
+        return read(pasted, services.facts());
+    }
+
+    static Invoice read(String pasted, NodeFacts node) {
         String text = InvoiceText.bare(pasted);
         InvoiceNetwork network = node.network();
         if (Bolt12Invoice.isPrefixOf(text)) {
@@ -148,25 +162,5 @@ public final class InvoiceCalls implements HoldInvoiceApi {
         } catch (MalformedMessage malformed) {
             throw Refusals.invalid("not an invoice: " + malformed.getMessage());
         }
-    }
-
-    public DecodedInvoice decode(String text) {
-        var invoice = read(text, services.facts());
-        return new DecodedInvoice(invoice.payee(), invoice.paymentHash(), invoice.amountMsat().orElse(0),
-                Instant.ofEpochSecond(invoice.timestamp()), Duration.ofSeconds(invoice.expirySeconds()),
-                invoice.description().orElse(""), invoice.descriptionHash(),
-                InvoiceFields.fallbackAddress(invoice),
-                (int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE),
-                InvoiceFields.routeHints(invoice),
-                Optional.of(invoice.paymentSecret()).filter(_ -> invoice.blindedPaths().isEmpty()), invoice.features(),
-                invoice.blindedPaths());
-    }
-
-    public Subscription invoices(long added, long settled, Updates<Invoice> updates) {
-        return InvoicesStream.start(services, added, settled, updates);
-    }
-
-    public Subscription invoice(Bytes32 paymentHash, Updates<Invoice> updates) {
-        return InvoiceStream.start(services, paymentHash, updates);
     }
 }

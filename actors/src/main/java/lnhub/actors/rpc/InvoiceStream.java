@@ -2,12 +2,14 @@ package lnhub.actors.rpc;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.Invoice;
-import lnhub.actors.api.InvoiceState;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
+import lnhub.actors.invoice.InvoiceStatus;
+import lnhub.actors.invoice.ListedInvoice;
 import lnhub.actors.services.ApiServices;
 import lnhub.protocol.units.Bytes32;
 
@@ -16,20 +18,24 @@ final class InvoiceStream {
     private static final Duration ASK_AGAIN = Duration.ofSeconds(30);
 
     private final ApiServices services;
+    private final Function<Bytes32, CompletionStage<ListedInvoice>> lookup;
     private final Bytes32 paymentHash;
-    private final Updates<Invoice> updates;
+    private final Updates<ListedInvoice> updates;
     private Runnable unlisten = () -> { };
-    private Optional<InvoiceState> told = Optional.empty();
+    private Optional<InvoiceStatus> told = Optional.empty();
     private boolean over;
 
-    private InvoiceStream(ApiServices services, Bytes32 paymentHash, Updates<Invoice> updates) {
+    private InvoiceStream(ApiServices services, Function<Bytes32, CompletionStage<ListedInvoice>> lookup,
+            Bytes32 paymentHash, Updates<ListedInvoice> updates) {
         this.services = services;
+        this.lookup = lookup;
         this.paymentHash = paymentHash;
         this.updates = updates;
     }
 
-    static Subscription start(ApiServices services, Bytes32 paymentHash, Updates<Invoice> updates) {
-        InvoiceStream stream = new InvoiceStream(services, paymentHash, updates);
+    static Subscription start(ApiServices services, Function<Bytes32, CompletionStage<ListedInvoice>> lookup,
+            Bytes32 paymentHash, Updates<ListedInvoice> updates) {
+        InvoiceStream stream = new InvoiceStream(services, lookup, paymentHash, updates);
         stream.listen();
         stream.ask();
         return stream::end;
@@ -37,7 +43,7 @@ final class InvoiceStream {
 
     private synchronized void listen() {
         unlisten = services.news().invoices().listen(invoice -> {
-            if (invoice.paymentHash().equals(paymentHash)) {
+            if (invoice.view().invoice().paymentHash().equals(paymentHash)) {
                 next(invoice);
             }
         });
@@ -45,7 +51,7 @@ final class InvoiceStream {
 
     private synchronized void ask() {
         if (!over) {
-            services.invoices().lookup(paymentHash).whenComplete((invoice, failure) -> {
+            lookup.apply(paymentHash).whenComplete((invoice, failure) -> {
                 if (failure == null) {
                     next(invoice);
                 } else {
@@ -56,18 +62,19 @@ final class InvoiceStream {
         }
     }
 
-    private synchronized void next(Invoice invoice) {
+    private synchronized void next(ListedInvoice invoice) {
+        InvoiceStatus status = invoice.view().status();
         // States only go on: an answer from before the news may come after them.
-        if (over || told.filter(before -> before.compareTo(invoice.state()) >= 0).isPresent()) {
+        if (over || told.filter(before -> before.compareTo(status) >= 0).isPresent()) {
             return;
         }
         // As lnd: clients take a change to ACCEPTED for a payment that waits for their preimage.
-        if (told.isPresent() && invoice.state() == InvoiceState.ACCEPTED && invoice.preimage().isPresent()) {
+        if (told.isPresent() && status == InvoiceStatus.ACCEPTED && invoice.view().invoice().preimage().isPresent()) {
             return;
         }
-        told = Optional.of(invoice.state());
+        told = Optional.of(status);
         updates.next(invoice);
-        if (invoice.state() == InvoiceState.SETTLED || invoice.state() == InvoiceState.CANCELED) {
+        if (status == InvoiceStatus.SETTLED || status == InvoiceStatus.CANCELED) {
             end();
             updates.completed();
         }

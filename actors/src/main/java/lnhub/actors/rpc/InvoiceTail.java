@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
-import lnhub.actors.api.Invoice;
+import lnhub.actors.invoice.ListedInvoice;
 
 /**
  * Tells of the invoices in a list from a number on, for as long as it grows. It is read on whenever there is news: so
@@ -17,9 +17,9 @@ final class InvoiceTail {
     /** A payer can give an invoice a hundred, of 1.4 KB each, and a stream ends when 256 KB wait for its client. */
     private static final int PARTS_AT_ONCE = 50;
 
-    private final LongFunction<CompletionStage<List<Invoice>>> after;
-    private final ToLongFunction<Invoice> number;
-    private final Consumer<Invoice> listener;
+    private final LongFunction<CompletionStage<List<ListedInvoice>>> after;
+    private final ToLongFunction<ListedInvoice> number;
+    private final Consumer<ListedInvoice> listener;
     private final Consumer<Runnable> whenRead;
     private final AtomicReference<CompletableFuture<Void>> turn;
     private long last;
@@ -33,8 +33,8 @@ final class InvoiceTail {
      * @param last     the number that it knows
      * @param turn     the end of the latest one: the tails of one stream share its room
      */
-    InvoiceTail(LongFunction<CompletionStage<List<Invoice>>> after, ToLongFunction<Invoice> number,
-            Consumer<Invoice> listener, Consumer<Runnable> whenRead, long last,
+    InvoiceTail(LongFunction<CompletionStage<List<ListedInvoice>>> after, ToLongFunction<ListedInvoice> number,
+            Consumer<ListedInvoice> listener, Consumer<Runnable> whenRead, long last,
             AtomicReference<CompletableFuture<Void>> turn) {
         this.turn = turn;
         this.after = after;
@@ -87,14 +87,14 @@ final class InvoiceTail {
         return !reading;
     }
 
-    private void tellFirstOf(List<Invoice> page) {
+    private void tellFirstOf(List<ListedInvoice> page) {
         for (int i = 0, parts = 0; i < page.size() && parts < PARTS_AT_ONCE; i++) {
             tell(page.get(i));
-            parts += page.get(i).htlcs().size();
+            parts += page.get(i).view().htlcs().size();
         }
     }
 
-    private void tell(Invoice invoice) {
+    private void tell(ListedInvoice invoice) {
         synchronized (this) {
             last = number.applyAsLong(invoice);
         }

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import lnhub.actors.api.Invoice;
-import lnhub.actors.api.InvoiceState;
-import lnhub.actors.api.LedgerApi;
-import lnhub.actors.api.LedgerApi.Pages;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
+import lnhub.actors.invoice.InvoiceStatus;
+import lnhub.actors.invoice.ListedInvoice;
+import lnhub.actors.ledger.NodeLedger;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
+import lnhub.persistence.tables.Ledger;
 import lnhub.protocol.units.Bytes32;
 
 /** All invoices as they are made and paid; after those that were meanwhile, for who has followed them before. */
@@ -24,9 +24,9 @@ final class InvoicesStream {
     private static final int PAGE = 20;
     private static final int REMEMBERED = 1_000;
 
-    private final Updates<Invoice> updates;
+    private final Updates<ListedInvoice> updates;
     private final Optional<InvoiceTail> added;
-    private final LedgerApi ledger;
+    private final NodeLedger ledger;
     private final AtomicReference<CompletableFuture<Void>> turn =
             new AtomicReference<>(CompletableFuture.completedFuture(null));
     /** For who has named no number: from when it is known where the list ends. No paid one may get lost. */
@@ -36,23 +36,24 @@ final class InvoicesStream {
     /** The last paid ones by their numbers: a standby that lacks them gives those numbers again. */
     private final SequencedMap<Long, Bytes32> told = new LinkedHashMap<>();
 
-    private InvoicesStream(LedgerApi ledger, long added, long settled, Updates<Invoice> updates) {
+    private InvoicesStream(NodeLedger ledger, long added, long settled, Updates<ListedInvoice> updates) {
         this.updates = updates;
         this.added = added == 0 ? Optional.empty() : Optional.of(new InvoiceTail(
-                after -> ledger.invoices(new Pages(after, false, Optional.empty(), Optional.empty(), PAGE), false),
-                Invoice::addIndex, this::tell, updates::whenRead, added, turn));
+                after -> ledger.invoices(new Ledger.Query(NodeLedger.ANY_STATE, after, false, 0, Ledger.NEVER, PAGE)),
+                ListedInvoice::number, this::tell, updates::whenRead, added, turn));
         this.ledger = ledger;
         this.settled = settled == 0 ? Optional.empty() : Optional.of(settledAfter(settled));
     }
 
     private InvoiceTail settledAfter(long last) {
-        return new InvoiceTail(after -> ledger.settledInvoices(after, PAGE), Invoice::settleIndex, this::tell,
+        return new InvoiceTail(after -> ledger.settledInvoices(after, PAGE), ListedInvoice::settled, this::tell,
                 updates::whenRead, last, turn);
     }
 
-    static Subscription start(ApiServices services, long added, long settled, Updates<Invoice> updates) {
+    static Subscription start(ApiServices services, NodeLedger ledger, long added, long settled,
+            Updates<ListedInvoice> updates) {
         Refusals.check(added >= 0 && settled >= 0, "the numbers of invoices begin with 1");
-        InvoicesStream stream = new InvoicesStream(services.ledger(), added, settled, updates);
+        InvoicesStream stream = new InvoicesStream(ledger, added, settled, updates);
         Runnable unlisten = services.news().invoices().listen(stream::heard);
         stream.findEnd();
         Cancellable looking = services.system().scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_AGAIN,
@@ -64,14 +65,14 @@ final class InvoicesStream {
     }
 
     /** One at a time. Of those that were cancelled meanwhile, or are about to be paid, lnd says nothing either. */
-    private synchronized void tell(Invoice invoice) {
-        told.put(invoice.settleIndex(), invoice.paymentHash());
+    private synchronized void tell(ListedInvoice invoice) {
+        told.put(invoice.settled(), invoice.view().invoice().paymentHash());
         if (told.size() > REMEMBERED) {
             told.pollFirstEntry();
         }
         // One that is settled and has no number was paid before there was a list.
-        if (invoice.state() == InvoiceState.OPEN
-                || invoice.state() == InvoiceState.SETTLED && invoice.settleIndex() > 0) {
+        if (invoice.view().status() == InvoiceStatus.OPEN
+                || invoice.view().status() == InvoiceStatus.SETTLED && invoice.settled() > 0) {
             updates.next(invoice);
         }
     }
@@ -100,15 +101,15 @@ final class InvoicesStream {
         settled.ifPresent(InvoiceTail::look);
     }
 
-    private synchronized boolean goesByNews(Invoice paid) {
-        long settleIndex = paid.settleIndex();
+    private synchronized boolean goesByNews(ListedInvoice paid) {
+        long settleIndex = paid.settled();
         byNewsUpTo = settled.isEmpty() ? Math.max(byNewsUpTo, settleIndex) : byNewsUpTo;
         return settleIndex <= byNewsUpTo
-                || told.containsKey(settleIndex) && !told.get(settleIndex).equals(paid.paymentHash());
+                || told.containsKey(settleIndex) && !told.get(settleIndex).equals(paid.view().invoice().paymentHash());
     }
 
-    private void heard(Invoice invoice) {
-        if (invoice.state() == InvoiceState.SETTLED ? goesByNews(invoice) : added.isEmpty()) {
+    private void heard(ListedInvoice invoice) {
+        if (invoice.view().status() == InvoiceStatus.SETTLED ? goesByNews(invoice) : added.isEmpty()) {
             tell(invoice);
         }
         look();

@@ -1,20 +1,29 @@
 package lnhub.actors.rpc;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import lnhub.actors.api.Payment;
-import lnhub.actors.api.PaymentStatus;
-import lnhub.actors.api.PaymentTarget;
-import lnhub.actors.api.SendPayment;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.api.Refused;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
+import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.ledger.LedgerList.Listed;
+import lnhub.actors.ledger.NodePayments;
+import lnhub.actors.offer.PathEntrances;
+import lnhub.actors.payment.PaymentListener;
 import lnhub.actors.payment.PaymentOrder;
+import lnhub.actors.payment.PaymentOrder.Limits;
+import lnhub.actors.payment.PaymentView;
+import lnhub.actors.payment.RouteFinder;
+import lnhub.actors.payment.RouteHop;
 import lnhub.actors.services.ApiServices;
-import lnhub.actors.services.PaymentApi;
 import lnhub.actors.services.Refusals;
+import lnhub.protocol.blinding.BlindedTail;
 import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.Invoice;
 import lnhub.protocol.invoice.InvoiceText;
 import lnhub.protocol.invoice.RoutingHint;
@@ -22,158 +31,197 @@ import lnhub.protocol.offer.Bolt12Invoice;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
+import lnhub.routing.path.RouteLimits;
 
-/** Payments of the operator's, made into orders that leave no question open. */
+/** Checks the operator's payments and turns them into orders. Updates are as {@link NodePayments} has them. */
 public final class PaymentCalls {
-    /** No node forwards what expires later (BOLT 4, "max_htlc_cltv Selection"). */
-    private static final int MAX_CLTV_EXPIRY_DELTA = 2_016;
     private static final int MAX_OUTGOING = 1_000;
+    /** From the request to the first HTLC of a given route, which leaves at once. */
+    private static final long BEGUN_WITHIN_MS = 60_000;
 
     private final ApiServices services;
+    private final NodePayments payments;
+    private final PathEntrances blindedPaths;
 
-    public PaymentCalls(ApiServices services) {
+    /**
+     * @param records          custom records for the payee, by type
+     * @param allowSelfPayment whether this node may be the destination, to rebalance
+     */
+    public record Options(Limits limits, Map<Long, Bytes> records, boolean allowSelfPayment) {
+    }
+
+    /** What an invoice says, or the operator in its place. */
+    public record Payee(PublicKey nodeId, Bytes32 paymentHash, long amountMsat, int finalCltvExpiryDelta,
+            Optional<Bytes32> paymentSecret, List<RoutingHint> hints) {
+    }
+
+    public PaymentCalls(ApiServices services, NodePayments payments, PathEntrances blindedPaths) {
         this.services = services;
+        this.payments = payments;
+        this.blindedPaths = blindedPaths;
     }
 
-    public Subscription send(SendPayment request, Updates<Payment> updates) {
-        Updates<Payment> wanted = request.inFlightUpdates() ? updates : onlyLast(updates);
-        if (request.target() instanceof PaymentTarget.ToInvoice target) {
-            Invoice invoice = read(target);
-            if (services.facts().clock().instant().getEpochSecond() >= invoice.expiresAt()) {
-                return track(invoice.paymentHash(),
-                        new ExpiredInvoice(InvoiceText.bare(target.paymentRequest()), invoice.expiresAt(), wanted));
-            }
+    /** In one part: nothing says that the payee takes more. */
+    public Subscription payNode(Payee payee, Options options, Updates<Listed<PaymentView>> updates) {
+        Limits limits = options.limits().withParts(1, options.limits().maxPartMsat());
+        check(payee, limits, options);
+        return payments.pay(order(payee, limits, options.records()), updates);
+    }
+
+    /**
+     * Once the invoice has expired, its earlier payment is followed instead.
+     *
+     * @param amountMsat for an invoice without an amount, else 0
+     */
+    public Subscription payInvoice(String pasted, long amountMsat, Options options,
+            Updates<Listed<PaymentView>> updates) {
+        Invoice invoice = InvoiceCalls.read(pasted, services.facts());
+        String text = InvoiceText.bare(pasted);
+        if (services.facts().clock().instant().getEpochSecond() >= invoice.expiresAt()) {
+            return payments.track(invoice.paymentHash(), new ExpiredInvoice(text, invoice.expiresAt(), updates));
         }
-        return services.payments().pay(order(request), wanted);
+        Refusals.check(invoice.blindedPaths().isEmpty() || options.records().isEmpty(),
+                "custom records cannot be sent over blinded paths");
+        invoice.amountMsat().ifPresentOrElse(
+                asked -> Refusals.check(amountMsat == 0 || amountMsat == asked,
+                        "the invoice says what to pay: " + asked + " msat"),
+                () -> Refusals.check(amountMsat > 0, "amount must be specified when paying a zero amount invoice"));
+        LastHop last = lastHop(invoice);
+        Payee payee = new Payee(invoice.payee(), invoice.paymentHash(), invoice.amountMsat().orElse(amountMsat),
+                last.finalDelta, last.secret, invoice.routingHints().stream().limit(RouteHints.MAX).toList());
+        Limits limits = limits(invoice, text, options.limits());
+        check(payee, limits, options);
+        return payments.pay(new PaymentOrder(payments.requestId(), payee.paymentHash, payee.nodeId, payee.amountMsat,
+                last.finalDelta, last.secret, last.metadata, payee.hints, Optional.of(text), limits, options.records(),
+                tails(last.paths)), updates);
     }
 
-    public Subscription track(Bytes32 paymentHash, Updates<Payment> updates) {
-        return services.payments().track(paymentHash, updates);
+    private PaymentOrder order(Payee payee, Limits limits, Map<Long, Bytes> records) {
+        return new PaymentOrder(payments.requestId(), payee.paymentHash, payee.nodeId, payee.amountMsat,
+                payee.finalCltvExpiryDelta, payee.paymentSecret, Optional.empty(), payee.hints, Optional.empty(),
+                limits, records);
     }
 
-    private PaymentApi.Order order(SendPayment request) {
-        Refusals.within("the fee limit in millisatoshi", request.feeLimitMsat(), 0, Invoice.MAX_AMOUNT_MSAT);
-        Refusals.check(request.timeout().toMillis() > 0, "the timeout must be positive");
-        Refusals.check(request.maxParts() >= 1, "a payment has at least one part");
-        Refusals.within("the number of outgoing channels", request.outgoingChannels().size(), 0, MAX_OUTGOING);
-        // lnd's clients send "no limit" as the largest number there is.
-        OptionalInt wanted = request.cltvLimit();
-        Refusals.check(wanted.isEmpty() || wanted.getAsInt() > 0, "the cltv limit must be positive");
-        int cltvLimit = Math.min(wanted.orElse(MAX_CLTV_EXPIRY_DELTA), MAX_CLTV_EXPIRY_DELTA);
-        PaymentApi.Order order = switch (request.target()) {
-            case PaymentTarget.ToInvoice invoice -> toInvoice(invoice, request, cltvLimit);
-            case PaymentTarget.ToNode node -> toNode(node, request, cltvLimit);
-        };
-        Refusals.within("the amount in millisatoshi", order.amountMsat(), 1, Invoice.MAX_AMOUNT_MSAT);
-        Refusals.within("the final cltv_expiry_delta", order.finalCltvExpiryDelta(), 0, MAX_CLTV_EXPIRY_DELTA);
-        check(order, request);
-        return order;
-    }
-
-    private void check(PaymentApi.Order order, SendPayment request) {
-        long parts = Math.ceilDiv(order.amountMsat(), order.maxPartMsat());
-        Refusals.check(parts <= order.maxParts(), "max_shard_size_msat makes " + parts + " parts of the payment, and"
-                + " max_parts and the payee allow " + order.maxParts());
-        Refusals.customTypes(order.records().keySet());
-        boolean toItself = order.destination().equals(services.facts().nodeId());
-        Refusals.check(!toItself || request.toItself(), "self-payments not allowed: the invoice is this node's own, and"
-                + " paying it needs allow_self_payment");
-        Refusals.check(!toItself || !order.outgoingChannels().isEmpty() || order.lastHop().isPresent(),
+    private void check(Payee payee, Limits limits, Options options) {
+        Refusals.within("the number of outgoing channels", limits.outgoingChannels().size(), 0, MAX_OUTGOING);
+        Refusals.within("the amount in millisatoshi", payee.amountMsat, 1, Invoice.MAX_AMOUNT_MSAT);
+        Refusals.within("the final cltv_expiry_delta", payee.finalCltvExpiryDelta, 0, Limits.MAX_CLTV_EXPIRY_DELTA);
+        long parts = Math.ceilDiv(payee.amountMsat, limits.maxPartMsat());
+        Refusals.check(parts <= limits.maxParts(), "max_shard_size_msat makes " + parts + " parts of the payment, and"
+                + " max_parts and the payee allow " + limits.maxParts());
+        Refusals.customTypes(options.records().keySet());
+        boolean toItself = payee.nodeId.equals(services.facts().nodeId());
+        Refusals.check(!toItself || options.allowSelfPayment(), "self-payments not allowed: the invoice is this node's"
+                + " own, and paying it needs allow_self_payment");
+        Refusals.check(!toItself || !limits.outgoingChannels().isEmpty() || limits.lastHop().isPresent(),
                 "a payment to this node itself needs to know by which channels it leaves (outgoing_chan_ids), with"
                 + " whom it comes back (last_hop_pubkey), or both");
-        Refusals.check(toItself || order.lastHop().isEmpty(),
+        Refusals.check(toItself || limits.lastHop().isEmpty(),
                 "last_hop_pubkey is supported for payments to this node itself only");
     }
 
-    private Invoice read(PaymentTarget.ToInvoice target) {
-        return InvoiceCalls.read(target.paymentRequest(), services.facts());
-    }
-
-    /** A payee that does not say that it takes parts would refuse each. */
-    private static int parts(Features payee, SendPayment request) {
-        return payee.supports(Features.BASIC_MPP) ? Math.min(request.maxParts(), PaymentOrder.MAX_PARTS) : 1;
-    }
-
-    private PaymentApi.Order toInvoice(PaymentTarget.ToInvoice target, SendPayment request, int cltvLimit) {
-        Invoice invoice = read(target);
-        boolean blinded = !invoice.blindedPaths().isEmpty();
-        Refusals.check(!blinded || request.records().isEmpty(), "custom records cannot be sent over blinded paths");
-        if (invoice.amountMsat().isPresent()) {
-            Refusals.check(target.amountMsat() == 0 || target.amountMsat() == invoice.amountMsat().getAsLong(),
-                    "the invoice says what to pay: " + invoice.amountMsat().getAsLong() + " msat");
-        } else {
-            Refusals.check(target.amountMsat() > 0, "amount must be specified when paying a zero amount invoice");
-        }
-        long amountMsat = invoice.amountMsat().orElse(target.amountMsat());
-        Payee payee = payee(invoice);
-        return new PaymentApi.Order(invoice.paymentHash(), invoice.payee(), amountMsat, payee.finalDelta(),
-                payee.secret(), payee.metadata(), invoice.routingHints().stream().limit(RouteHints.MAX).toList(),
-                Optional.of(InvoiceText.bare(target.paymentRequest())),
-                request.feeLimitMsat(), cltvLimit, request.timeout().toMillis(), request.outgoingChannels(),
-                parts(invoice.features(), request), request.lastHop(), request.records(),
-                maxPartMsat(target, invoice, request), payee.paths());
-    }
-
     /** How a route ends: with these values in the payee's payload, or with one of the blinded paths. */
-    private record Payee(int finalDelta, Optional<Bytes32> secret, Optional<Bytes> metadata, List<PaymentPath> paths) {
+    private record LastHop(int finalDelta, Optional<Bytes32> secret, Optional<Bytes> metadata,
+            List<PaymentPath> paths) {
     }
 
-    private Payee payee(Invoice invoice) {
+    private LastHop lastHop(Invoice invoice) {
         List<PaymentPath> paths = invoice.blindedPaths().stream().limit(RouteHints.MAX).toList();
         if (paths.isEmpty()) {
-            return new Payee((int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE),
+            return new LastHop((int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE),
                     Optional.of(invoice.paymentSecret()), invoice.paymentMetadata(), paths);
         }
         if (!invoice.payee().equals(services.facts().nodeId())) {
-            return new Payee(0, Optional.empty(), invoice.paymentMetadata(), paths);
+            return new LastHop(0, Optional.empty(), invoice.paymentMetadata(), paths);
         }
         // Our own offer is paid in a circle without blinding, with the values that the path would give the payee.
-        Bytes pathId = services.offers().ownPathId(paths.getFirst()).orElseThrow(() -> Refusals.invalid(
+        Bytes pathId = blindedPaths.pathId(paths.getFirst().path()).orElseThrow(() -> Refusals.invalid(
                 "this node has made the invoice for another payer: pay its offer with payoffer"));
-        return new Payee(paths.getFirst().terms().cltvExpiryDelta(), Optional.of(Hashes.sha256(pathId.unsafeArray())),
-                Optional.of(pathId), List.of());
+        return new LastHop(paths.getFirst().terms().cltvExpiryDelta(),
+                Optional.of(Hashes.sha256(pathId.unsafeArray())), Optional.of(pathId), List.of());
     }
 
-    /** In BOLT 12, unlike BOLT 11, a compulsory basic_mpp means that one part is not enough ("Invoice Features"). */
-    private static long maxPartMsat(PaymentTarget.ToInvoice target, Invoice invoice, SendPayment request) {
-        if (!invoice.features().isSet(Features.BASIC_MPP)
-                || !Bolt12Invoice.isPrefixOf(InvoiceText.bare(target.paymentRequest()))) {
-            return request.maxPartMsat();
+    private List<BlindedTail> tails(List<PaymentPath> paths) {
+        List<BlindedTail> tails = paths.stream().flatMap(path -> blindedPaths.tail(path).stream()).toList();
+        Refusals.check(tails.isEmpty() == paths.isEmpty(),
+                "the invoice's blinded paths begin at channels that this node does not know, or end at this node");
+        return tails;
+    }
+
+    private static Limits limits(Invoice invoice, String text, Limits wanted) {
+        // A payee that does not say that it takes parts would refuse each.
+        if (!invoice.features().supports(Features.BASIC_MPP)) {
+            return wanted.withParts(1, wanted.maxPartMsat());
         }
-        Refusals.check(request.maxParts() > 1, "the invoice must be paid in parts, and max_parts is 1");
-        return Math.min(request.maxPartMsat(), Math.ceilDiv(invoice.amountMsat().orElseThrow(), 2));
+        if (!invoice.features().isSet(Features.BASIC_MPP) || !Bolt12Invoice.isPrefixOf(text)) {
+            return wanted;
+        }
+        // In BOLT 12, unlike BOLT 11, a compulsory basic_mpp means that one part is not enough ("Invoice Features").
+        Refusals.check(wanted.maxParts() > 1, "the invoice must be paid in parts, and max_parts is 1");
+        return wanted.withParts(wanted.maxParts(),
+                Math.min(wanted.maxPartMsat(), Math.ceilDiv(invoice.amountMsat().orElseThrow(), 2)));
     }
 
-    private static PaymentApi.Order toNode(PaymentTarget.ToNode target, SendPayment request, int cltvLimit) {
-        List<RoutingHint> hints = RouteHints.given(target.routeHints());
-        return new PaymentApi.Order(target.paymentHash(), target.destination(), target.amountMsat(),
-                target.finalCltvExpiryDelta(), target.paymentSecret(), Optional.empty(), hints, Optional.empty(),
-                request.feeLimitMsat(), cltvLimit, request.timeout().toMillis(), request.outgoingChannels(), 1,
-                request.lastHop(), request.records(), request.maxPartMsat(), List.of());
+    /**
+     * Pays over this route and no other, once; completes when that has succeeded or failed. Refuses with
+     * FAILED_PRECONDITION when the first channel cannot be used.
+     *
+     * @param route from the HTLC that we offer to the one that the destination gets
+     */
+    public CompletionStage<PaymentView> payRoute(Bytes32 paymentHash, Optional<Bytes32> paymentSecret,
+            List<RouteHop> route, Map<Long, Bytes> records) {
+        Refusals.within("the number of hops", route.size(), 1, RouteLimits.MAX_HOPS);
+        RouteHop first = route.getFirst();
+        RouteHop last = route.getLast();
+        Refusals.within("the amount in millisatoshi", last.amountMsat(), 1, Invoice.MAX_AMOUNT_MSAT);
+        Refusals.within("the amount of the first HTLC in millisatoshi", first.amountMsat(), last.amountMsat(),
+                Invoice.MAX_AMOUNT_MSAT);
+        Refusals.customTypes(records.keySet());
+        RouteFinder.Path path;
+        try {
+            path = new RouteFinder.Path(firstChannel(first).ref(), route);
+        } catch (Refused unusable) {
+            return refuseRoute(paymentHash, unusable);
+        }
+        // No other route fits these limits: should this one fail, none is looked for.
+        PaymentOrder order = order(new Payee(last.nodeId(), paymentHash, last.amountMsat(),
+                Limits.MAX_CLTV_EXPIRY_DELTA, paymentSecret, List.of()),
+                new Limits(first.amountMsat() - last.amountMsat(), 1, BEGUN_WITHIN_MS, List.of()), records);
+        return NodePayments.first(PaymentView::isOver, updates -> payments.payOver(order, path, updates))
+                .thenApply(payment -> {
+                    if (payment.attempts().isEmpty()) {
+                        throw Refusals.precondition("the payment has failed before it began: "
+                                + payment.failure().orElseThrow());
+                    }
+                    return payment;
+                });
     }
 
-    private static Updates<Payment> onlyLast(Updates<Payment> updates) {
-        return new Updates<>() {
-            @Override
-            public void next(Payment payment) {
-                if (payment.status() == PaymentStatus.SUCCEEDED || payment.status() == PaymentStatus.FAILED) {
-                    updates.next(payment);
-                }
-            }
-
-            @Override
-            public void completed() {
-                updates.completed();
-            }
-
-            @Override
-            public void failed(Throwable cause) {
-                updates.failed(cause);
-            }
-        };
+    /** @throws Refused for what may have been different a while ago */
+    private NodeChannel firstChannel(RouteHop htlc) {
+        int height = services.chain().view().height();
+        Refusals.within("the total time lock", htlc.cltvExpiry(), height + 1, height + Limits.MAX_CLTV_EXPIRY_DELTA);
+        return services.channels().all().get(htlc.shortChannelId())
+                .filter(channel -> channel.usable() && channel.peer().equals(htlc.nodeId()))
+                .orElseThrow(() -> Refusals.precondition("channel " + htlc.shortChannelId() + " to "
+                        + htlc.nodeId() + " is not there, or cannot be used now"));
     }
 
-    public Subscription payments(Updates<Payment> updates) {
-        return services.news().payments().listen(updates::next)::run;
+    /**
+     * The client may have sent over this route when it was usable, and lost the answer. So it hears of an earlier
+     * payment unless that has failed: for other errors clients pay again, or refund.
+     */
+    private CompletionStage<PaymentView> refuseRoute(Bytes32 paymentHash, Refused unusable) {
+        return payments.lookup(paymentHash).handle((earlier, failure) -> {
+            if (failure != null) {
+                throw failure instanceof Refused none && none.code() == Refused.Code.NOT_FOUND ? unusable
+                        : new CompletionException(failure);
+            }
+            throw switch (earlier.status()) {
+                case IN_FLIGHT -> NodePayments.refusal(PaymentListener.Refusal.IN_FLIGHT);
+                case SUCCEEDED -> NodePayments.refusal(PaymentListener.Refusal.PAID);
+                case FAILED -> unusable;
+            };
+        });
     }
 }

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.api.RoutingApi.BuildRoute;
 import lnhub.actors.forward.PeerPolicies;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
@@ -22,7 +22,7 @@ import lnhub.routing.path.Route;
 /** Builds a route over given nodes, from its end to its beginning: each forwards what comes after it, and its fee. */
 final class RouteBuilder {
     private final ApiServices services;
-    private final BuildRoute request;
+    private final Optional<ShortChannelId> outgoingChannel;
     private final Graph graph;
     private final List<Hop> hops = new ArrayList<>();
     /** What the first node of the route so far forwards, and its outbound fee for that. */
@@ -30,19 +30,20 @@ final class RouteBuilder {
     private long outboundFeeMsat;
     private int cltvExpiryDelta;
 
-    private RouteBuilder(ApiServices services, BuildRoute request) {
+    private RouteBuilder(ApiServices services, Optional<ShortChannelId> outgoingChannel, long amountMsat) {
         this.services = services;
-        this.request = request;
+        this.outgoingChannel = outgoingChannel;
         this.graph = services.network().graph().get();
-        this.amountMsat = request.amountMsat();
+        this.amountMsat = amountMsat;
     }
 
-    static Route build(ApiServices services, BuildRoute request) {
-        RouteBuilder builder = new RouteBuilder(services, request);
-        for (int i = request.nodes().size() - 1; i > 0; i--) {
-            builder.relay(request.nodes().get(i - 1), request.nodes().get(i));
+    static Route build(ApiServices services, List<PublicKey> nodes, Optional<ShortChannelId> outgoingChannel,
+            long amountMsat) {
+        RouteBuilder builder = new RouteBuilder(services, outgoingChannel, amountMsat);
+        for (int i = nodes.size() - 1; i > 0; i--) {
+            builder.relay(nodes.get(i - 1), nodes.get(i));
         }
-        builder.begin(request.nodes().getFirst());
+        builder.begin(nodes.getFirst());
         return new Route(builder.hops);
     }
 
@@ -58,7 +59,7 @@ final class RouteBuilder {
     private void relay(PublicKey from, PublicKey to) {
         List<Step> steps = RouteQueries.channels(graph, to)
                 .filter(channel -> !channel.isSpent() && RouteQueries.other(channel, to).equals(from)
-                        && !request.outgoingChannel().equals(Optional.of(channel.shortChannelId())))
+                        && !outgoingChannel.equals(Optional.of(channel.shortChannelId())))
                 .flatMap(channel -> step(channel, channel.nodeId(0).equals(from) ? 0 : 1).stream())
                 .filter(step -> step.carries(step.htlcMsat())).toList();
         // The node may forward over any of them (BOLT 4, "Non-strict Forwarding"), so the highest inbound fee counts.
@@ -94,7 +95,7 @@ final class RouteBuilder {
         PeerPolicies peers = new PeerPolicies(graph, services.network().peerUpdates());
         FirstHop first = services.channels().all().with(peer).stream()
                 .filter(channel -> channel.usable()
-                        && request.outgoingChannel().map(channel.shortChannelId()::equals).orElse(true)
+                        && outgoingChannel.map(channel.shortChannelId()::equals).orElse(true)
                         && hops.stream().noneMatch(hop -> hop.shortChannelId().equals(channel.shortChannelId())))
                 .map(peers::firstHop).filter(own -> own.sendableMsat() >= htlcMsat(own.inbound())
                         && own.htlcMinimumMsat() <= htlcMsat(own.inbound()))

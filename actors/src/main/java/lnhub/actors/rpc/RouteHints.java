@@ -3,18 +3,15 @@ package lnhub.actors.rpc;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import lnhub.actors.api.Refused;
-import lnhub.actors.api.RouteHint;
-import lnhub.actors.services.Refusals;
 import lnhub.protocol.channel.Balances;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.invoice.RoutingHint;
 
 /** Chooses the unannounced channels that an invoice names (BOLT 11, field r). */
-final class RouteHints {
+public final class RouteHints {
     /** As lnd has it. */
-    static final int MAX = 20;
+    public static final int MAX = 20;
 
     /** @param inboundMsat the most that can come in by it now */
     record Candidate(RoutingHint hint, long inboundMsat) {
@@ -52,16 +49,5 @@ final class RouteHints {
                 + (params.funder() ? 0 : balances.commitFeeSat() + balances.anchorsSat());
         long inFlightMsat = params.local().maxHtlcValueInFlightMsat();
         return Math.clamp(balances.remoteMsat() - keptSat * 1000, 0, inFlightMsat < 0 ? Long.MAX_VALUE : inFlightMsat);
-    }
-
-    /** @throws Refused when there are too many, or one does not fit into an invoice */
-    static List<RoutingHint> given(List<List<RouteHint>> paths) {
-        Refusals.within("the number of routing hints", paths.size(), 0, MAX);
-        return paths.stream().map(path -> Refusals.read("routing hint", path, RouteHints::hint)).toList();
-    }
-
-    private static RoutingHint hint(List<RouteHint> path) {
-        return new RoutingHint(path.stream().map(hop -> new RoutingHint.Hop(hop.nodeId(), hop.shortChannelId(),
-                hop.feeBaseMsat(), hop.feeProportionalMillionths(), hop.cltvExpiryDelta())).toList());
     }
 }

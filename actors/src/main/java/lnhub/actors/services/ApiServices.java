@@ -11,11 +11,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import lnhub.actors.acceptor.Acceptors;
-import lnhub.actors.api.ExperienceApi;
-import lnhub.actors.api.Invoice;
-import lnhub.actors.api.LedgerApi;
-import lnhub.actors.api.OfferApi;
-import lnhub.actors.api.Payment;
 import lnhub.actors.api.PeerMessage;
 import lnhub.actors.api.PortraitApi;
 import lnhub.actors.backup.ChannelSeal;
@@ -29,6 +24,7 @@ import lnhub.actors.directory.ClosingListeners;
 import lnhub.actors.directory.Tables;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.gossip.FundingOutputs;
+import lnhub.actors.invoice.ListedInvoice;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.news.ChannelNews;
@@ -55,9 +51,8 @@ import lnhub.routing.graph.Graph;
  * @param stop stops the node; completes when nothing of it runs any more
  */
 public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables, Channels channels, ChainAccess chain,
-        Network network, PaymentApi payments, InvoiceApi invoices, LedgerApi ledger, ExperienceApi experience,
-        News news, ChannelSeal seal, Supplier<Bytes> keptBackup, NodeSigner nodeSigner,
-        Supplier<CompletionStage<Void>> stop, OfferApi offers) {
+        Network network, News news, ChannelSeal seal, Supplier<Bytes> keptBackup, NodeSigner nodeSigner,
+        Supplier<CompletionStage<Void>> stop) {
     private static final Duration HEARD_WITHIN = Duration.ofSeconds(30);
 
     /** Fails unless the channel says that it has it: between processes an order may be lost. */
@@ -93,7 +88,7 @@ public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables,
      * @param transactions the ids of those of the wallet, once they are in its table
      */
     public record News(Source<Tip> blocks, Source<PeerPresence> peers, Source<ChannelNews> channels,
-            Source<Invoice> invoices, Source<Payment> payments, Source<HtlcNews> htlcs,
+            Source<ListedInvoice> invoices, Source<HtlcNews> htlcs,
             Source<Bytes32> transactions, Plugins plugins) {
     }
 

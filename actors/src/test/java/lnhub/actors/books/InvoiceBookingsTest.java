@@ -9,11 +9,11 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import lnhub.actors.Questions;
-import lnhub.actors.api.Invoice;
-import lnhub.actors.api.InvoiceState;
 import lnhub.actors.cluster.TestClusters;
 import lnhub.actors.invoice.InvoiceAnswer;
+import lnhub.actors.invoice.InvoiceStatus;
 import lnhub.actors.invoice.Invoices;
+import lnhub.actors.invoice.ListedInvoice;
 import lnhub.actors.invoice.StoredInvoice;
 import lnhub.actors.ledger.NodeInvoices;
 import lnhub.actors.ledger.NodeLedger;
@@ -45,7 +45,7 @@ class InvoiceBookingsTest {
 
     @ParameterizedTest
     @CsvSource({"true, SETTLED, 1, 100000", "false, CANCELED, 0, 50000"})
-    void eachPartIsBookedWhenItIsCollected(boolean second, InvoiceState end, long settleIndex, long msat,
+    void eachPartIsBookedWhenItIsCollected(boolean second, InvoiceStatus end, long settleIndex, long msat,
             @TempDir Path folder) throws Exception {
         try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
             Schema.migrate(database);
@@ -64,10 +64,10 @@ class InvoiceBookingsTest {
                 assertThat(ledger.lastSettleIndex().toCompletableFuture().get()).isZero();
 
                 resolve(invoice, 1, second);
-                Invoice shown = new NodeInvoices(invoices, ledger.invoiced(), clock, () -> Fixtures.HEIGHT)
+                ListedInvoice shown = new NodeInvoices(invoices, ledger.invoiced(), clock, () -> Fixtures.HEIGHT)
                         .lookup(invoice.paymentHash()).toCompletableFuture().get();
-                assertThat(shown).extracting(Invoice::state, Invoice::settleIndex,
-                        Invoice::paidMsat).containsExactly(end, settleIndex, msat);
+                assertThat(shown).extracting(each -> each.view().status(), ListedInvoice::settled,
+                        each -> each.view().paidMsat()).containsExactly(end, settleIndex, msat);
                 assertThat(bookedMsat(database, bookings)).isEqualTo(msat);
             } finally {
                 kit.shutdownTestKit();

@@ -81,7 +81,7 @@ class RoundsTest {
             FeeServices services = new FeeServices(FeeSettings.DEFAULT.with(mode), () -> now, tables, CODEC, channels,
                     () -> gate.thenApply(_ -> channels.seen().stream().map(seen -> ShownChannel.of(seen, channels))
                             .toList()), new GraphView());
-            rounds = new Rounds(services, new Rebalancer(services, null, null));
+            rounds = new Rounds(services, new Rebalancer(services, null, null, null));
             api = new FeeCalls(services);
             now = now.plus(uptime);
         }

@@ -24,20 +24,19 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import lnhub.actors.api.Invoice;
-import lnhub.actors.api.InvoiceState;
-import lnhub.actors.api.LedgerApi;
 import lnhub.actors.entity.SecretSource;
 import lnhub.actors.invoice.InvoiceAnswer;
 import lnhub.actors.invoice.InvoiceIssuer;
 import lnhub.actors.invoice.InvoiceStatus;
 import lnhub.actors.invoice.Invoices;
+import lnhub.actors.invoice.ListedInvoice;
 import lnhub.actors.invoice.NewInvoice;
 import lnhub.actors.invoice.StoredInvoice;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.actors.rpc.TestStates;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.kryo.KryoCodec;
+import lnhub.persistence.tables.Ledger;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.crypto.PrivateKey;
@@ -58,6 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InvoicePaidAtItsEndTest {
     private static final int HEIGHT = 800_000;
     private static final long AMOUNT = 100_000;
+    private static final Ledger.Query LATEST = new Ledger.Query(NodeLedger.ANY_STATE, 0, true, 0, Ledger.NEVER, 1);
 
     private final ActorTestKit kit = ActorTestKit.create("ends", ConfigFactory.parseString("""
             akka.loglevel = WARNING
@@ -107,22 +107,22 @@ class InvoicePaidAtItsEndTest {
     @ValueSource(ints = {0, 2})
     void oneThatIsPaidWhileTheListIsAskedIsNotCalledCancelled(int late) throws Exception {
         StoredInvoice invoice = inItsLastSecond();
-        assertThat(answered(api(clock).lookup(invoice.paymentHash()))).isEqualTo(InvoiceState.OPEN);
-        CompletionStage<Invoice> shown = api(clock).lookup(invoice.paymentHash());
+        assertThat(answered(api(clock).lookup(invoice.paymentHash()))).isEqualTo(InvoiceStatus.OPEN);
+        CompletionStage<ListedInvoice> shown = api(clock).lookup(invoice.paymentHash());
         Runnable question = questions.poll(60, TimeUnit.SECONDS);
 
         assertThat(pay(invoice)).isEqualTo(InvoiceStatus.ACCEPTED);
         seconds.addAndGet(late);
         question.run();
 
-        assertThat(answered(shown)).isNotEqualTo(InvoiceState.CANCELED);
+        assertThat(answered(shown)).isNotEqualTo(InvoiceStatus.CANCELED);
     }
 
     @Test
     void oneThatNobodyHasPaidIs() throws Exception {
         StoredInvoice invoice = inItsLastSecond();
         seconds.incrementAndGet();
-        assertThat(answered(api(clock).lookup(invoice.paymentHash()))).isEqualTo(InvoiceState.CANCELED);
+        assertThat(answered(api(clock).lookup(invoice.paymentHash()))).isEqualTo(InvoiceStatus.CANCELED);
         assertThat(pay(invoice)).isEqualTo(InvoiceStatus.CANCELED);
     }
 
@@ -130,33 +130,32 @@ class InvoicePaidAtItsEndTest {
     void whatAProcessWhoseClockIsAheadCallsCancelledIsNotPaid() throws Exception {
         StoredInvoice invoice = inItsLastSecond();
         Clock ahead = Clock.offset(clock, Duration.ofSeconds(1));
-        InvoiceState shown = answered(api(ahead).lookup(invoice.paymentHash()));
-        assertThat(List.of(shown, pay(invoice))).isNotEqualTo(List.of(InvoiceState.CANCELED, InvoiceStatus.ACCEPTED));
+        InvoiceStatus shown = answered(api(ahead).lookup(invoice.paymentHash()));
+        assertThat(List.of(shown, pay(invoice))).isNotEqualTo(List.of(InvoiceStatus.CANCELED, InvoiceStatus.ACCEPTED));
     }
 
     @Test
     void whatItHasEndedIsNotShownAsOpenByAnother() throws Exception {
         StoredInvoice invoice = inItsLastSecond();
         answered(api(Clock.offset(clock, Duration.ofSeconds(1))).lookup(invoice.paymentHash()));
-        InvoiceState shown = answered(api(clock).lookup(invoice.paymentHash()));
-        assertThat(List.of(shown, pay(invoice))).isNotEqualTo(List.of(InvoiceState.OPEN, InvoiceStatus.OPEN));
+        InvoiceStatus shown = answered(api(clock).lookup(invoice.paymentHash()));
+        assertThat(List.of(shown, pay(invoice))).isNotEqualTo(List.of(InvoiceStatus.OPEN, InvoiceStatus.OPEN));
     }
 
     /** All clocks are right. Its host has the payment in the journal, and not yet in the list: it may have died. */
     @Test
     void oneThatIsPaidIsNotListedAsCancelledByAnotherProcess() throws Exception {
         StoredInvoice invoice = inItsLastSecond();
-        assertThat(answered(api(clock).lookup(invoice.paymentHash()))).isEqualTo(InvoiceState.OPEN);
+        assertThat(answered(api(clock).lookup(invoice.paymentHash()))).isEqualTo(InvoiceStatus.OPEN);
         assertThat(pay(invoice)).isEqualTo(InvoiceStatus.ACCEPTED);
         seconds.incrementAndGet();
 
         NodeLedger other = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), Runnable::run, clock,
                 invoices::expire);
-        Invoice shown = other.invoices(new LedgerApi.Pages(0, true, Optional.empty(), Optional.empty(), 1),
-                false).toCompletableFuture().get().getLast();
+        ListedInvoice shown = other.invoices(LATEST).toCompletableFuture().get().getLast();
 
-        assertThat(shown.paymentHash()).isEqualTo(invoice.paymentHash());
-        assertThat(shown.state()).isNotEqualTo(InvoiceState.CANCELED);
+        assertThat(shown.view().invoice().paymentHash()).isEqualTo(invoice.paymentHash());
+        assertThat(shown.view().status()).isNotEqualTo(InvoiceStatus.CANCELED);
     }
 
     @Test
@@ -165,24 +164,24 @@ class InvoicePaidAtItsEndTest {
         answered(api(clock).lookup(invoice.paymentHash()));
         NodeLedger ahead = NodeLedger.of(database, new KryoCodec(NodeRegistry.create()), Runnable::run,
                 Clock.offset(clock, Duration.ofSeconds(1)), invoices::expire);
-        Invoice shown = ahead.invoices(new LedgerApi.Pages(0, true, Optional.empty(), Optional.empty(), 1),
-                false).toCompletableFuture().get().getLast();
+        ListedInvoice shown = ahead.invoices(LATEST).toCompletableFuture().get().getLast();
 
-        assertThat(List.of(shown.state(), pay(invoice))).containsExactly(InvoiceState.CANCELED, InvoiceStatus.CANCELED);
+        assertThat(List.of(shown.view().status(), pay(invoice)))
+                .containsExactly(InvoiceStatus.CANCELED, InvoiceStatus.CANCELED);
     }
 
     private NodeInvoices api(Clock own) {
         return new NodeInvoices(invoices, ledger.invoiced(), own, () -> HEIGHT);
     }
 
-    private InvoiceState answered(CompletionStage<Invoice> asked) throws Exception {
-        CompletableFuture<Invoice> answer = asked.toCompletableFuture();
+    private InvoiceStatus answered(CompletionStage<ListedInvoice> asked) throws Exception {
+        CompletableFuture<ListedInvoice> answer = asked.toCompletableFuture();
         AtomicBoolean done = new AtomicBoolean();
         answer.whenComplete((shown, failure) -> questions.add(() -> done.set(true)));
         while (!done.get()) {
             questions.poll(60, TimeUnit.SECONDS).run();
         }
-        return answer.get().state();
+        return answer.get().view().status();
     }
 
     private StoredInvoice inItsLastSecond() {

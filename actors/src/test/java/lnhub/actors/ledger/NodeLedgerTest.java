@@ -2,6 +2,7 @@ package lnhub.actors.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
@@ -14,20 +15,19 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
-import lnhub.actors.api.InvoiceState;
-import lnhub.actors.api.LedgerApi.Pages;
-import lnhub.actors.api.LedgerApi.PaymentPage;
-import lnhub.actors.api.Payment;
 import lnhub.actors.api.Refused;
 import lnhub.actors.invoice.InvoiceAnswer;
 import lnhub.actors.invoice.InvoiceStatus;
 import lnhub.actors.invoice.InvoiceView;
+import lnhub.actors.invoice.ListedInvoice;
 import lnhub.actors.invoice.StoredInvoice;
+import lnhub.actors.ledger.LedgerList.Listed;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.actors.payment.Attempt;
 import lnhub.actors.payment.PaymentEvent.AttemptEnd;
@@ -42,6 +42,7 @@ import lnhub.actors.payment.RouteHop;
 import lnhub.actors.rpc.TestStates;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.kryo.KryoCodec;
+import lnhub.persistence.tables.Ledger;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
@@ -85,8 +86,12 @@ class NodeLedgerTest {
         return stage.toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
-    private static Pages latest(int limit) {
-        return new Pages(0, true, Optional.empty(), Optional.empty(), limit);
+    private static Ledger.Query latest(int limit) {
+        return new Ledger.Query(NodeLedger.ANY_STATE, 0, true, 0, Ledger.NEVER, limit);
+    }
+
+    private List<ListedInvoice> pending() throws Exception {
+        return get(ledger.invoices(new Ledger.Query(Set.of(Ledger.State.OPEN), 0, true, 0, Ledger.NEVER, 9)));
     }
 
     private static PaymentView payment(int n, long revision, PaymentStatus status) {
@@ -109,16 +114,12 @@ class NodeLedgerTest {
         get(ledger.paid().put(payment(3, 4, PaymentStatus.SUCCEEDED)));
         get(ledger.paid().put(payment(3, 1, PaymentStatus.IN_FLIGHT)));
         get(ledger.paid().put(payment(8, 3, PaymentStatus.FAILED)));
-        PaymentPage complete = get(ledger.payments(latest(100), false, false));
-        assertThat(complete.payments()).singleElement().satisfies(payment -> {
-            assertThat(payment.index()).isEqualTo(3);
-            assertThat(payment.preimage()).contains(TestStates.bytes32(3));
-        });
-        PaymentPage all = get(ledger.payments(latest(3), true, true));
-        assertThat(all.total()).hasValue(9);
-        assertThat(all.payments()).extracting(Payment::index).containsExactly(7L, 8L, 9L);
-        assertThat(all.payments()).extracting(Payment::failure).containsExactly(lnhub.actors.api.PaymentFailure.NONE,
-                lnhub.actors.api.PaymentFailure.NO_ROUTE, lnhub.actors.api.PaymentFailure.NONE);
+        assertThat(get(ledger.payments(new Ledger.Query(Set.of(Ledger.State.SUCCEEDED), 0, true, 0, Ledger.NEVER, 9))))
+                .extracting(Listed::number, Listed::view)
+                .containsExactly(tuple(3L, payment(3, 4, PaymentStatus.SUCCEEDED)));
+        assertThat(get(ledger.paymentCount())).isEqualTo(9);
+        assertThat(get(ledger.payments(latest(3)))).extracting(Listed::number, each -> each.view().isOver())
+                .containsExactly(tuple(7L, false), tuple(8L, true), tuple(9L, false));
     }
 
     /** Of two threads the one that reads may be the faster. */
@@ -129,13 +130,14 @@ class NodeLedgerTest {
                 ledger.expire());
         slow.paid().put(payment(1, 2, PaymentStatus.SUCCEEDED));
 
-        CompletionStage<PaymentPage> page = slow.payments(latest(9), false, true);
+        CompletionStage<List<Listed<PaymentView>>> page = slow.payments(latest(9));
+        CompletionStage<Long> total = slow.paymentCount();
         while (!tasks.isEmpty()) {
             tasks.pop().run();
         }
 
-        assertThat(get(page).payments()).hasSize(1);
-        assertThat(get(page).total()).hasValue(1);
+        assertThat(get(page)).hasSize(1);
+        assertThat(get(total)).isOne();
     }
 
     private static Bytes32 hash(int n) {
@@ -143,7 +145,7 @@ class NodeLedgerTest {
     }
 
     private List<Long> listed() throws Exception {
-        return get(ledger.payments(latest(9), true, false)).payments().stream().map(Payment::index).toList();
+        return get(ledger.payments(latest(9))).stream().map(Listed::number).toList();
     }
 
     /** An entity that wakes up tells again what it knows. */
@@ -177,8 +179,8 @@ class NodeLedgerTest {
                 paid.failure(), List.of(attempt(1, new AttemptFailed(1, 1, 2, 5)),
                         attempt(2, new PaymentSucceeded(2, TestStates.bytes32(1), 6))))));
         assertThat(get(ledger.deletePayments(false, true))).isZero();
-        assertThat(get(ledger.payments(latest(9), false, false)).payments()).singleElement().satisfies(left ->
-                assertThat(left.attempts()).extracting(lnhub.actors.api.Attempt::id).containsExactly(2L));
+        assertThat(get(ledger.payments(latest(9)))).singleElement().satisfies(left ->
+                assertThat(left.view().attempts()).extracting(each -> each.start().number()).containsExactly(2L));
     }
 
     @Test
@@ -195,8 +197,8 @@ class NodeLedgerTest {
             get(put);
         }
         for (boolean backwards : List.of(true, false)) {
-            List<Long> page = get(ledger.payments(new Pages(0, backwards, Optional.empty(), Optional.empty(), 1_100),
-                    false, false)).payments().stream().map(Payment::index).toList();
+            List<Long> page = get(ledger.payments(new Ledger.Query(NodeLedger.ANY_STATE, 0, backwards, 0,
+                    Ledger.NEVER, 1_100))).stream().map(Listed::number).toList();
             assertThat(page).hasSize(1_100).isSorted().doesNotHaveDuplicates();
             assertThat(page.getFirst()).isEqualTo(backwards ? 101 : 1);
         }
@@ -218,18 +220,16 @@ class NodeLedgerTest {
         get(ledger.invoiced().put(new InvoiceView(invoice(2, NOW - 10), 0, Optional.empty())));
         get(ledger.invoiced().find(new InvoiceView(invoice(3, NOW - 9), 0, Optional.empty())));
         get(ledger.invoiced().put(new InvoiceView(invoice(2, NOW - 10), 5_000, Optional.of(NOW * 1000))));
-        List<lnhub.actors.api.Invoice> all = get(ledger.invoices(latest(9), false));
-        assertThat(all).extracting(lnhub.actors.api.Invoice::state).containsExactly(InvoiceState.CANCELED,
-                InvoiceState.SETTLED, InvoiceState.OPEN);
-        assertThat(all).extracting(lnhub.actors.api.Invoice::addIndex).containsExactly(1L, 2L, 3L);
-        assertThat(all).extracting(lnhub.actors.api.Invoice::settleIndex).containsExactly(0L, 1L, 0L);
-        assertThat(get(ledger.settledInvoices(0, 9))).extracting(lnhub.actors.api.Invoice::addIndex).containsExactly(
-                2L);
+        List<ListedInvoice> all = get(ledger.invoices(latest(9)));
+        assertThat(all).extracting(each -> each.view().status()).containsExactly(InvoiceStatus.CANCELED,
+                InvoiceStatus.SETTLED, InvoiceStatus.OPEN);
+        assertThat(all).extracting(ListedInvoice::number).containsExactly(1L, 2L, 3L);
+        assertThat(all).extracting(ListedInvoice::settled).containsExactly(0L, 1L, 0L);
+        assertThat(get(ledger.settledInvoices(0, 9))).extracting(ListedInvoice::number).containsExactly(2L);
         assertThat(get(ledger.settledInvoices(1, 9))).isEmpty();
         assertThat(get(ledger.lastSettleIndex())).isOne();
-        assertThat(get(ledger.invoices(latest(9), true))).extracting(lnhub.actors.api.Invoice::description)
-                .containsExactly("n 3");
-        assertThat(get(ledger.invoiceAt(TestStates.bytes32(52))).description()).isEqualTo("n 2");
+        assertThat(pending()).extracting(ListedInvoice::number).containsExactly(3L);
+        assertThat(get(ledger.invoiceAt(TestStates.bytes32(52)))).isEqualTo(hash(2));
         assertThatThrownBy(() -> get(ledger.invoiceAt(TestStates.bytes32(99)))).hasMessageContaining("no invoice");
     }
 
@@ -247,21 +247,21 @@ class NodeLedgerTest {
                         old.stream().filter(one -> one.paymentHash().equals(hash)).findAny().orElseThrow(), 2,
                         InvoiceStatus.CANCELED, 0, Optional.empty())), asked::add));
 
-        CompletionStage<List<lnhub.actors.api.Invoice>> page = own.invoices(latest(40), false);
+        CompletionStage<List<ListedInvoice>> page = own.invoices(latest(40));
         while (!asked.isEmpty()) {
             assertThat(asked).hasSizeLessThanOrEqualTo(16);
             asked.removeLast().run();
         }
 
-        assertThat(get(page)).extracting(lnhub.actors.api.Invoice::addIndex).hasSize(40).isSorted();
-        assertThat(own.invoices(latest(40), false)).isCompleted();
+        assertThat(get(page)).extracting(ListedInvoice::number).hasSize(40).isSorted();
+        assertThat(own.invoices(latest(40))).isCompleted();
     }
 
     @Test
     void whoSettlesWhileTheChainIsOutOfSightIsToldToTryAgain() {
-        assertThat(NodeInvoices.refusal(InvoiceState.ACCEPTED).code())
+        assertThat(NodeInvoices.refusal(InvoiceStatus.ACCEPTED).code())
                 .isEqualTo(Refused.Code.UNAVAILABLE);
-        assertThat(NodeInvoices.refusal(InvoiceState.CANCELED).code())
+        assertThat(NodeInvoices.refusal(InvoiceStatus.CANCELED).code())
                 .isEqualTo(Refused.Code.FAILED_PRECONDITION);
     }
 
@@ -274,13 +274,12 @@ class NodeLedgerTest {
     void aPaymentThatWaitsForTheOperatorIsPendingUntilItIsGivenBack() throws Exception {
         get(ledger.invoiced().put(held(1, 2, InvoiceStatus.ACCEPTED)));
         get(ledger.invoiced().put(held(2, 2, InvoiceStatus.ACCEPTED)));
-        assertThat(get(ledger.invoices(latest(9), true))).extracting(lnhub.actors.api.Invoice::state)
-                .containsExactly(InvoiceState.ACCEPTED, InvoiceState.ACCEPTED);
+        assertThat(pending()).extracting(each -> each.view().status())
+                .containsExactly(InvoiceStatus.ACCEPTED, InvoiceStatus.ACCEPTED);
         get(ledger.invoiced().put(held(2, 3, InvoiceStatus.CANCELED)));
         get(ledger.invoiced().put(held(2, 2, InvoiceStatus.ACCEPTED)));
-        assertThat(get(ledger.invoices(latest(9),
-                true))).extracting(lnhub.actors.api.Invoice::addIndex).containsExactly(1L);
-        assertThat(get(ledger.invoices(latest(9), false))).extracting(lnhub.actors.api.Invoice::state)
-                .containsExactly(InvoiceState.ACCEPTED, InvoiceState.CANCELED);
+        assertThat(pending()).extracting(ListedInvoice::number).containsExactly(1L);
+        assertThat(get(ledger.invoices(latest(9)))).extracting(each -> each.view().status())
+                .containsExactly(InvoiceStatus.ACCEPTED, InvoiceStatus.CANCELED);
     }
 }

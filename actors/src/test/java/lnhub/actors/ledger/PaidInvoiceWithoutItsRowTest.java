@@ -93,7 +93,7 @@ class PaidInvoiceWithoutItsRowTest {
         pay();
 
         assertThat(new NodeInvoices(invoices, ledger.invoiced(), Clock.systemUTC(), () -> HEIGHT)
-                .lookup(invoice.paymentHash()).toCompletableFuture().get().paidMsat()).isEqualTo(AMOUNT);
+                .lookup(invoice.paymentHash()).toCompletableFuture().get().view().paidMsat()).isEqualTo(AMOUNT);
     }
 
     private void start(OperatorList<InvoiceView> list) throws Exception {

@@ -81,7 +81,7 @@ class HintsOfAHostilePayeeTest {
         assertThat(start(find(anothers).getFirst()).feeMsat()).as("the fee a minute later").isEqualTo(feeMsat);
     }
 
-    /** What {@link lnhub.actors.payment.LearnedPairs} makes of it. */
+    /** What {@link lnhub.actors.payment.MissionControl} makes of it. */
     private void thePeerKnowsNoSuchChannel(PaymentOrder order, Path path) {
         Attempt failed = new Attempt(start(path), Optional.of(new AttemptFailed(1, 1, UNKNOWN_NEXT_PEER, NOW_MS)));
         PaymentView view = new PaymentView(3, order, NOW_MS, PaymentStatus.IN_FLIGHT, Optional.empty(),

@@ -8,14 +8,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
-import lnhub.actors.api.ExperienceApi.Known;
-import lnhub.actors.payment.LearnedPairs;
+import lnhub.actors.payment.MissionControl;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.NodePairs;
+import lnhub.persistence.tables.NodePairs.Row;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
@@ -43,7 +42,7 @@ class HintsWithOneHashCodeTest {
     void makeNoSearchSlowerThanOthersDo() throws Exception {
         try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(folder), 4)) {
             Schema.migrate(database);
-            LearnedPairs pairs = LearnedPairs.open(database, ForkJoinPool.commonPool(), () -> NOW);
+            MissionControl pairs = MissionControl.open(database, ForkJoinPool.commonPool(), () -> NOW);
             Duration others = fastestAfter(pairs, failures(30));
 
             assertThat(fastestAfter(pairs, failures(31))).as("others take %s", others)
@@ -52,8 +51,8 @@ class HintsWithOneHashCodeTest {
     }
 
     /** What {@link lnhub.actors.payment.SplitSearch} does for each route that it looks for. */
-    private static Duration fastestAfter(LearnedPairs pairs, List<Known> failures) throws Exception {
-        pairs.forget().thenCompose(none -> pairs.learn(failures, true)).toCompletableFuture().get();
+    private static Duration fastestAfter(MissionControl pairs, List<Row> failures) throws Exception {
+        pairs.reset().thenCompose(none -> pairs.importPairs(failures, true)).toCompletableFuture().get();
         long fastest = Long.MAX_VALUE;
         for (int search = 0; search < SEARCHES; search++) {
             long began = System.nanoTime();
@@ -64,11 +63,11 @@ class HintsWithOneHashCodeTest {
         return Duration.ofNanos(fastest);
     }
 
-    private static List<Known> failures(int factor) {
+    private static List<Row> failures(int factor) {
         List<PublicKey> nodes = IntStream.range(1, 1 << 16).mapToObj(number -> nodeId(number, factor))
                 .filter(key -> Secp256k1.isValid(key)).limit(NODES).toList();
         return nodes.stream().flatMap(from -> nodes.stream().filter(to -> !to.equals(from))
-                        .map(to -> new Known(from, to, Optional.of(NOW), 0, Optional.empty(), 0)))
+                        .map(to -> new Row(from, to, 0, NOW.toEpochMilli(), 0, 0, 0)))
                 .limit(NodePairs.MAX_PAIRS).toList();
     }
 

@@ -1,17 +1,13 @@
 package lnhub.actors.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import lnhub.actors.api.HtlcEvent;
 import lnhub.actors.api.HtlcEvent.What;
-import lnhub.actors.api.Invoice;
-import lnhub.actors.api.InvoiceState;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.api.WalletApi;
 import lnhub.persistence.tables.WalletTransactions;
@@ -31,7 +27,6 @@ import lnhub.protocol.onion.OnionBuilder;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -153,34 +148,5 @@ class MoneyNewsTest extends HubFixture {
         }
         following.cancel();
         assertThat(hub.feeds.transactions().isWanted()).isFalse();
-    }
-
-    // --- invoices ---
-
-    private static Invoice invoice(int added, int settled) {
-        return new Invoice(TestStates.bytes32(added), Optional.of(TestStates.PREIMAGE), TestStates.PREIMAGE, 1_000,
-                "", Optional.empty(), "", TestHub.NOW, Duration.ofHours(1), 18,
-                settled == 0 ? InvoiceState.OPEN : InvoiceState.SETTLED, 0, Optional.empty(), added, settled,
-                Features.EMPTY, List.of(), List.of(), Optional.empty());
-    }
-
-    @Test
-    void whoHasMissedInvoicesIsToldOfThemInTheirOrder() throws Exception {
-        for (int n = 1; n <= 50; n++) {
-            hub.payments.listed.add(invoice(n, n == 7 ? 2 : n == 9 ? 1 : 0));
-        }
-        RecordedUpdates<Invoice> made = new RecordedUpdates<>();
-        var following = hub.invoiceCalls.invoices(3, 0, made);
-        for (int n = 4; n <= 50; n++) {
-            assertThat(made.next(Invoice.class).addIndex()).isEqualTo(n);
-        }
-        RecordedUpdates<Invoice> paid = new RecordedUpdates<>();
-        hub.invoiceCalls.invoices(0, 1, paid);
-        assertThat(paid.next(Invoice.class).settleIndex()).isEqualTo(2);
-        following.cancel();
-        assertThat(List.of(made.isQuiet(), paid.isQuiet())).containsOnly(true);
-        RecordedUpdates<Invoice> wrong = new RecordedUpdates<>();
-        assertThatThrownBy(() -> hub.invoiceCalls.invoices(-1, 0, wrong))
-                .hasMessageContaining("begin with 1");
     }
 }

@@ -2,25 +2,15 @@ package lnhub.actors.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import lnhub.actors.api.Invoice;
-import lnhub.actors.api.InvoiceState;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.directory.ClosingTransactions;
-import lnhub.actors.invoice.InvoiceStatus;
-import lnhub.actors.invoice.InvoiceView;
-import lnhub.actors.invoice.ListedInvoice;
-import lnhub.actors.invoice.StoredInvoice;
 import lnhub.actors.news.ChannelNews;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.claims.FundingSpend;
-import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -87,64 +77,5 @@ class NewsTest extends HubFixture {
         hub.show(2, TestStates.awaitingReady(2).apply(new Event.FundingAbandoned("too late")));
         events.expect(new ChannelNews.Pending(TestStates.funding(2)),
                 new ChannelNews.Resolved(TestStates.funding(2), false));
-    }
-
-    private static Invoice invoice(InvoiceState state) {
-        return new Invoice(TestStates.HASH, Optional.of(TestStates.PREIMAGE), TestStates.PREIMAGE, 1_000, "",
-                Optional.empty(), "", TestHub.NOW, Duration.ofHours(1), 18, state, 0, Optional.empty(), 0, 0,
-                Features.EMPTY, List.of(), List.of(), Optional.empty());
-    }
-
-    @Test
-    void anInvoiceIsFollowedFromWhatItIsToItsEnd() throws Exception {
-        RecordedUpdates<Invoice> early = new RecordedUpdates<>();
-        hub.invoiceCalls.invoice(TestStates.HASH, early);
-        assertThat(early.isQuiet()).as("it may still be made").isTrue();
-        hub.payments.invoices.put(TestStates.HASH, invoice(InvoiceState.OPEN));
-        RecordedUpdates<Invoice> updates = new RecordedUpdates<>();
-        hub.invoiceCalls.invoice(TestStates.HASH, updates);
-        updates.expect(invoice(InvoiceState.OPEN));
-        assertThat(hub.feeds.invoices().isWanted()).isTrue();
-        hub.payments.invoices.put(TestStates.HASH, invoice(InvoiceState.SETTLED));
-        RecordedUpdates<Invoice> late = new RecordedUpdates<>();
-        hub.invoiceCalls.invoice(TestStates.HASH, late);
-        late.expect(invoice(InvoiceState.SETTLED), RecordedUpdates.END);
-        assertThat(List.of(updates.isQuiet(), late.isQuiet())).containsOnly(true);
-    }
-
-    @Test
-    void thatItsPreimageHasLeftIsToldOnlyToWhoBeginsToFollowThen() throws Exception {
-        StoredInvoice stored = new StoredInvoice(TestStates.HASH, Optional.of(TestStates.PREIMAGE),
-                TestStates.PREIMAGE, OptionalLong.of(1_000), 0, 3_600, 18, "", "");
-        hub.payments.invoices.put(TestStates.HASH, invoice(InvoiceState.OPEN));
-        RecordedUpdates<Invoice> early = new RecordedUpdates<>();
-        hub.invoiceCalls.invoice(TestStates.HASH, early);
-        early.expect(invoice(InvoiceState.OPEN));
-        hub.payments.invoices.put(TestStates.HASH, invoice(InvoiceState.ACCEPTED));
-        RecordedUpdates<Invoice> late = new RecordedUpdates<>();
-        hub.invoiceCalls.invoice(TestStates.HASH, late);
-        late.expect(invoice(InvoiceState.ACCEPTED));
-
-        for (InvoiceStatus status : List.of(InvoiceStatus.ACCEPTED, InvoiceStatus.SETTLED)) {
-            hub.feeds.invoices().tell(new ListedInvoice(new InvoiceView(stored, 3, status, 1_000, Optional.empty()),
-                    1, 0));
-        }
-        assertThat(early.next(Invoice.class).state()).isEqualTo(InvoiceState.SETTLED);
-    }
-
-    /** The news is late, or this process's clock is ahead. Cancelled is final: only the invoice's host can say so. */
-    @Test
-    void anInvoiceThatSeemsTooOldWhenItIsHeardOfIsFollowedUntilItIsPaid() throws Exception {
-        StoredInvoice stored = new StoredInvoice(TestStates.HASH, Optional.of(TestStates.PREIMAGE),
-                TestStates.PREIMAGE, OptionalLong.of(1_000), TestHub.NOW.getEpochSecond(), 60, 18, "", "");
-        RecordedUpdates<Invoice> updates = new RecordedUpdates<>();
-        hub.invoiceCalls.invoice(TestStates.HASH, updates);
-
-        hub.feeds.invoices().tell(new ListedInvoice(new InvoiceView(stored, 0, Optional.empty()), 1, 0));
-        hub.feeds.invoices().tell(new ListedInvoice(
-                new InvoiceView(stored, 1_000, Optional.of(TestHub.NOW.toEpochMilli())), 1, 1));
-
-        assertThat(updates.next(Invoice.class).state()).isEqualTo(InvoiceState.OPEN);
-        assertThat(updates.next(Invoice.class).state()).isEqualTo(InvoiceState.SETTLED);
     }
 }

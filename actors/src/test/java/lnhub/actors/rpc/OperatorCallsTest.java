@@ -7,52 +7,32 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import lnhub.actors.api.AddInvoice;
 import lnhub.actors.api.Forward;
 import lnhub.actors.api.ForwardingQuery;
-import lnhub.actors.api.Hop;
-import lnhub.actors.api.Payment;
-import lnhub.actors.api.PaymentFailure;
-import lnhub.actors.api.PaymentStatus;
-import lnhub.actors.api.PaymentTarget;
 import lnhub.actors.api.PeerAddress;
 import lnhub.actors.api.PolicyFailure;
 import lnhub.actors.api.PolicyUpdate;
-import lnhub.actors.api.QueryRoutes;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.api.RoutingApi;
-import lnhub.actors.api.RoutingApi.Wishes;
 import lnhub.actors.api.SendCoins;
-import lnhub.actors.api.SendPayment;
 import lnhub.actors.api.WalletBalance;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.peer.discovery.PermanentPeers;
-import lnhub.actors.services.PaymentApi;
-import lnhub.actors.services.Refusals;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.persistence.tables.ForwardingHistory;
-import lnhub.protocol.crypto.Hashes;
-import lnhub.protocol.crypto.PrivateKey;
-import lnhub.protocol.invoice.Invoice;
-import lnhub.protocol.invoice.InvoiceCodec;
-import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.units.VisibleText;
-import lnhub.protocol.wire.Features;
 import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.Tag;
@@ -63,12 +43,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("ci")
 class OperatorCallsTest {
-    /** From BOLT 11's examples, for mainnet; expired long ago. */
-    private static final String DONATION = "lnbc1pvjluezsp5zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygspp5"
-            + "qqqsyqcyq5rqwzqfqqqsyqcyq5rqwzqfqqqsyqcyq5rqwzqfqypqdpl2pkx2ctnv5sxxmmwwd5kgetjypeh2ursdae8g6twvus8"
-            + "g6rfwvs8qun0dfjkxaq9qrsgq357wnc5r2ueh7ck6q93dj32dlqnls087fxdwk8qakdyafkq3yap9us6v52vjjsrvywa6rt52cm"
-            + "9r9zqt8r2t7mlcwspyetp5h2tztugp9lfyql";
-
     @TempDir
     Path folder;
 
@@ -274,141 +248,11 @@ class OperatorCallsTest {
         }
     }
 
-    // --- routes, invoices, payments ---
-
-    @Test
-    void aRouteOverOurOwnChannelSaysWhatArrivesAndWhen() throws Exception {
-        try (TestHub hub = new TestHub(folder)) {
-            QueryRoutes query = new QueryRoutes(TestStates.PEER, 5_000_000, 40, 0, List.of(), Wishes.NONE);
-            assertRefused(() -> hub.routes.find(query), Code.NOT_FOUND, "unable to find a path to destination");
-            hub.show(1, TestStates.normal(1));
-            var route = TestHub.get(hub.routes.find(query)).getFirst();
-            assertThat(route.hops()).containsExactly(new Hop(TestStates.id(1), TestStates.PEER,
-                    TestStates.CAPACITY_SAT, 5_000_000, 0, FakeChain.HEIGHT + 40));
-            assertThat(route.totalTimeLock()).isEqualTo(FakeChain.HEIGHT + 40);
-        }
-    }
-
     @Test
     void aNameFromAStrangerIsMadeShowable() {
         byte[] alias = new byte[32];
         byte[] name = " a\u001b[31m\u202eb\u20bf\u0000".getBytes(java.nio.charset.StandardCharsets.UTF_8);
         System.arraycopy(name, 0, alias, 0, name.length);
         assertThat(VisibleText.alias(Bytes32.wrap(alias))).isEqualTo("a[31mb\u20bf");
-    }
-
-    @Test
-    void anInvoiceOfAnotherNetworkOrNoneIsRefused() throws Exception {
-        try (TestHub hub = new TestHub(folder)) {
-            assertRefused(() -> CompletableFuture.completedStage(hub.invoiceCalls.decode(DONATION)),
-                    Code.INVALID_ARGUMENT, "for MAINNET");
-            assertRefused(() -> CompletableFuture.completedStage(hub.invoiceCalls.decode("lnbcrt1")),
-                    Code.INVALID_ARGUMENT, "not an invoice");
-            assertRefused(() -> hub.invoiceCalls.lookup(TestStates.HASH), Code.NOT_FOUND, "no invoice");
-        }
-    }
-
-    @Test
-    void aMemoWithAControlCharacterIsRefused() throws Exception {
-        try (TestHub hub = new TestHub(folder)) {
-            assertRefused(() -> hub.invoiceCalls.add(new AddInvoice(1_000, "tea\0", Optional.empty(),
-                    Optional.empty(), Duration.ofHours(1), OptionalInt.empty(), false, List.of(), Optional.empty())),
-                    Code.INVALID_ARGUMENT, "the memo: character 4 is U+0000");
-        }
-    }
-
-    @Test
-    void aPaymentBecomesACompleteOrder() throws Exception {
-        try (TestHub hub = new TestHub(folder)) {
-            hub.paymentCalls.send(payment(TestStates.PEER, 1_000), new RecordedUpdates<>());
-            PaymentApi.Order order = hub.payments.orders.getFirst();
-            assertThat(order.maxCltvExpiryDelta()).isEqualTo(2_016);
-            assertThat(order.timeoutMs()).isEqualTo(60_000);
-            assertThat(order.toString()).doesNotContain(TestStates.PREIMAGE.toHex());
-            assertThatThrownBy(() -> hub.paymentCalls.send(payment(TestStates.NODE, 1_000), new RecordedUpdates<>()))
-                    .hasMessageContaining("self-payments not allowed");
-            assertThatThrownBy(() -> hub.paymentCalls.send(payment(TestStates.PEER, 0), new RecordedUpdates<>()))
-                    .hasMessageContaining("must be 1 to");
-        }
-    }
-
-    /** In lnd's words, which clients look for. */
-    @Test
-    void anInvoiceThatCannotBePaidSoIsRefusedForWhatIsWrong() throws Exception {
-        long nowSeconds = Instant.now().getEpochSecond();
-        try (TestHub hub = new TestHub(folder)) {
-            assertThatThrownBy(() -> hub.paymentCalls.send(payment(donation(nowSeconds), 0), new RecordedUpdates<>()))
-                    .hasMessage("amount must be specified when paying a zero amount invoice");
-            assertThat(hub.payments.orders).isEmpty();
-            hub.paymentCalls.send(payment(donation(nowSeconds), 5), new RecordedUpdates<>());
-            assertThat(hub.payments.orders.getFirst().amountMsat()).isEqualTo(5);
-        }
-    }
-
-    /** He may have paid it before, and would pay another one now. */
-    @Test
-    void whoeverPaysAnExpiredInvoiceIsToldOfItsPayment() throws Exception {
-        try (TestHub hub = new TestHub(folder)) {
-            for (PaymentStatus status : List.of(PaymentStatus.IN_FLIGHT, PaymentStatus.SUCCEEDED)) {
-                RecordedUpdates<Payment> payer = new RecordedUpdates<>();
-                hub.paymentCalls.send(payment(donation(1_000), 5), payer);
-                hub.payments.updates.next(payment(status));
-                payer.expect(payment(status));
-            }
-            RecordedUpdates<Payment> after = new RecordedUpdates<>();
-            hub.paymentCalls.send(payment(donation(1_000), 5), after);
-            hub.payments.updates.next(payment(PaymentStatus.FAILED));
-            hub.payments.updates.completed();
-            after.expectRefused(Code.INVALID_ARGUMENT, "invoice expired. Valid until 1970-01-01T01:16:40Z");
-            RecordedUpdates<Payment> first = new RecordedUpdates<>();
-            hub.paymentCalls.send(payment(donation(1_000), 5), first);
-            hub.payments.updates.failed(Refusals.notFound("payment isn't initiated"));
-            first.expectRefused(Code.INVALID_ARGUMENT, "invoice expired");
-            assertThat(hub.payments.orders).isEmpty();
-        }
-    }
-
-    /** Anybody can make an invoice with a hash that he has seen, and would be shown its preimage. */
-    @Test
-    void aPaymentOfAnotherInvoiceWithThatHashIsNotShown() throws Exception {
-        try (TestHub hub = new TestHub(folder)) {
-            RecordedUpdates<Payment> payer = new RecordedUpdates<>();
-            hub.paymentCalls.send(payment(donation(1_000), 5), payer);
-            hub.payments.updates.next(payment(PaymentStatus.IN_FLIGHT, donation(2_000)));
-            hub.payments.updates.next(payment(PaymentStatus.SUCCEEDED, donation(2_000)));
-            hub.payments.updates.completed();
-            payer.expectRefused(Code.INVALID_ARGUMENT, "invoice expired");
-        }
-    }
-
-    private static Payment payment(PaymentStatus status) {
-        return payment(status, donation(1_000));
-    }
-
-    private static Payment payment(PaymentStatus status, String invoice) {
-        return new Payment(TestStates.HASH, Optional.empty(), Optional.of(invoice), 5, 0, status,
-                PaymentFailure.NONE, Instant.EPOCH, 1, List.of(), Optional.empty(), Map.of());
-    }
-
-    private static String donation(long atSeconds) {
-        PrivateKey payee = PrivateKey.wrap(Hashes.sha256(new byte[] {7}).toArray());
-        return InvoiceCodec.encode(new Invoice(InvoiceNetwork.REGTEST, OptionalLong.empty(), atSeconds,
-                TestStates.HASH, TestStates.HASH, Optional.of("donation"), Optional.empty(), 3_600, 40, List.of(),
-                List.of(), Features.of(Features.VAR_ONION_OPTIN, Features.PAYMENT_SECRET), Optional.empty(),
-                payee.publicKey()), payee);
-    }
-
-    private static SendPayment payment(String invoice, long amountMsat) {
-        return payment(new PaymentTarget.ToInvoice(invoice, amountMsat));
-    }
-
-    private static SendPayment payment(lnhub.protocol.crypto.PublicKey to, long amountMsat) {
-        return payment(new PaymentTarget.ToNode(to, TestStates.HASH, amountMsat, 40,
-                Optional.of(TestStates.PREIMAGE), List.of()));
-    }
-
-    private static SendPayment payment(PaymentTarget target) {
-        return new SendPayment(target, 10, Duration.ofMinutes(1), 1, OptionalInt.of(Integer.MAX_VALUE), List.of(),
-                true, false, Optional.empty(), Map.of(), Long.MAX_VALUE);
     }
 }

@@ -26,7 +26,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -54,7 +53,6 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.node.NodeFeeds;
 import lnhub.actors.node.NodeRegistry;
-import lnhub.actors.payment.LearnedPairs;
 import lnhub.actors.peer.Connections;
 import lnhub.actors.peer.TestConnection;
 import lnhub.actors.services.ApiServices;
@@ -107,7 +105,6 @@ public final class TestHub implements AutoCloseable {
     public final AtomicReference<Graph> graph = new AtomicReference<>(Graph.EMPTY);
     public volatile boolean awake = true;
     public volatile Bytes keptBackup = Bytes.EMPTY;
-    public final RecordingPayments payments = new RecordingPayments();
     public final HikariDataSource database;
     public final PortraitApi portrait = new PortraitApi() {
         private volatile NodePortrait now = new NodePortrait("hub", 0x3399ff, List.of());
@@ -130,13 +127,9 @@ public final class TestHub implements AutoCloseable {
     public final ChannelQueries channelQueries;
     public final CloseCalls closeCalls;
     public final GraphQueries graphQueries;
-    public final RouteQueries routes;
-    public final RoutingCalls routing;
     public final PolicyCalls policies;
     public final HistoryQueries history;
     public final InterceptorCalls interceptor;
-    public final InvoiceCalls invoiceCalls;
-    public final PaymentCalls paymentCalls;
     public final BlockQueries blocks;
     public final ChainNotifier chainEvents;
     public final BackupCalls backups;
@@ -178,25 +171,20 @@ public final class TestHub implements AutoCloseable {
                         Acceptors.start(kit.system(), ChannelPolicy.DEFAULT, wallet::scriptOf), new SavedSplices()),
                 new ApiServices.ChainAccess(chain, view, wallet),
                 new ApiServices.Network(graph::get, () -> true, fundings, id -> Optional.empty(),
-                        id -> Optional.empty(), portrait), payments, payments, payments,
-                LearnedPairs.open(database, ForkJoinPool.commonPool(), Clock.systemUTC()),
-                feeds.forApi(false, _ -> CompletableFuture.completedFuture(7L)),
+                        id -> Optional.empty(), portrait),
+                feeds.forApi(false),
                 new ChannelSeal(new KryoCodec(NodeRegistry.create()), TestStates.bytes32(6)), () -> keptBackup,
                 TestStates.NODE_SIGNER,
-                () -> CompletableFuture.completedFuture(null), null);
+                () -> CompletableFuture.completedFuture(null));
         FundingAddresses addresses = new FundingAddresses();
         nodeQueries = new NodeQueries(services);
         peerCalls = new PeerCalls(services);
         channelQueries = new ChannelQueries(services);
         closeCalls = new CloseCalls(services);
         graphQueries = new GraphQueries(services);
-        routes = new RouteQueries(services);
-        routing = new RoutingCalls(services, routes);
         policies = new PolicyCalls(services);
         history = new HistoryQueries(services);
         interceptor = new InterceptorCalls(services);
-        invoiceCalls = new InvoiceCalls(services);
-        paymentCalls = new PaymentCalls(services);
         blocks = new BlockQueries(services);
         chainEvents = new ChainNotifier(services);
         backups = new BackupCalls(services);

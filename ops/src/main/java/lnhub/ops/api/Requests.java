@@ -13,13 +13,11 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.RouteHint;
 import lnhub.ops.lnrpc.ChannelPoint;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.PastedText;
-import lnhub.protocol.units.ShortChannelId;
 
 /** Reads the fields of requests; whatever does not fit is refused with the field's name and what is allowed. */
 public final class Requests {
@@ -194,15 +192,6 @@ public final class Requests {
 
     public static Optional<String> optional(String value) {
         return value.isEmpty() ? Optional.empty() : Optional.of(value);
-    }
-
-    public static List<List<RouteHint>> routeHints(List<lnhub.ops.lnrpc.RouteHint> hints) {
-        return hints.stream().map(path -> path.getHopHintsList().stream()
-                .map(hop -> new RouteHint(publicKey("node_id", hop.getNodeId()), new ShortChannelId(hop.getChanId()),
-                        Integer.toUnsignedLong(hop.getFeeBaseMsat()),
-                        Integer.toUnsignedLong(hop.getFeeProportionalMillionths()),
-                        within("cltv_expiry_delta", Integer.toUnsignedLong(hop.getCltvExpiryDelta()), 0, 0xFFFF)))
-                .toList()).toList();
     }
 
     /** Splits "host:port" or "[IPv6]:port"; without a port it is the Lightning Network's own, 9735. */

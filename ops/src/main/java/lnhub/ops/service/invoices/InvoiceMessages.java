@@ -1,19 +1,20 @@
 package lnhub.ops.service.invoices;
 
 import com.google.protobuf.ByteString;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.api.AddInvoice;
-import lnhub.actors.api.DecodedInvoice;
-import lnhub.actors.api.InvoiceState;
-import lnhub.actors.api.LedgerApi;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import lnhub.actors.invoice.InvoiceStatus;
+import lnhub.actors.invoice.InvoiceView;
+import lnhub.actors.invoice.ListedInvoice;
+import lnhub.actors.invoice.NewInvoice;
+import lnhub.actors.invoice.PayingHtlc;
+import lnhub.actors.invoice.StoredInvoice;
+import lnhub.actors.rpc.InvoiceCalls;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.invoicesrpc.AddHoldInvoiceRequest;
-import lnhub.ops.invoicesrpc.AddHoldInvoiceResp;
-import lnhub.ops.lnrpc.AddInvoiceResponse;
 import lnhub.ops.lnrpc.BlindedHop;
 import lnhub.ops.lnrpc.BlindedPath;
 import lnhub.ops.lnrpc.BlindedPaymentPath;
@@ -21,16 +22,19 @@ import lnhub.ops.lnrpc.HopHint;
 import lnhub.ops.lnrpc.Invoice;
 import lnhub.ops.lnrpc.InvoiceHTLC;
 import lnhub.ops.lnrpc.InvoiceHTLCState;
+import lnhub.ops.lnrpc.ListInvoiceResponse;
 import lnhub.ops.lnrpc.PayReq;
-import lnhub.ops.lnrpc.PaymentHash;
 import lnhub.ops.lnrpc.RouteHint;
+import lnhub.ops.service.router.RouteMessages;
 import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.Hashes;
+import lnhub.protocol.invoice.FallbackAddress;
+import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes32;
 
 /** Invoices in lnd's messages. */
-public final class InvoiceMessages {
+final class InvoiceMessages {
     /** As lnd has it: a day. */
     private static final long DEFAULT_EXPIRY_SECONDS = 86_400;
     private static final long MAX_EXPIRY_SECONDS = 365L * 86_400;
@@ -40,7 +44,7 @@ public final class InvoiceMessages {
     private InvoiceMessages() {
     }
 
-    static AddInvoice toAdd(Invoice request) {
+    static NewInvoice toAdd(Invoice request, Function<String, FallbackAddress> addresses) {
         Requests.refuse(request, "features", "is_keysend", "is_amp", "is_blinded");
         if (request.getMemoBytes().size() > MAX_DESCRIPTION_BYTES) {
             throw Requests.invalid("memo must be at most " + MAX_DESCRIPTION_BYTES + " bytes, got "
@@ -55,98 +59,94 @@ public final class InvoiceMessages {
             throw Requests.invalid("r_hash is not the hash of r_preimage");
         }
         long expiry = request.getExpiry() == 0 ? DEFAULT_EXPIRY_SECONDS : request.getExpiry();
-        return new AddInvoice(Requests.amountMsat("value", request.getValue(), request.getValueMsat()),
+        long amountMsat = Requests.amountMsat("value", request.getValue(), request.getValueMsat());
+        return new NewInvoice(amountMsat == 0 ? OptionalLong.empty() : OptionalLong.of(amountMsat),
                 request.getMemo(), Requests.optional32("description_hash", request.getDescriptionHash()),
                 Requests.optional32("r_preimage", request.getRPreimage()),
-                Duration.ofSeconds(Requests.within("expiry", expiry, 1, (int) MAX_EXPIRY_SECONDS)),
-                Requests.optionalInt("cltv_expiry", request.getCltvExpiry(), 2016), request.getPrivate(),
-                Requests.routeHints(request.getRouteHintsList()), Requests.optional(request.getFallbackAddr()));
+                Requests.within("expiry", expiry, 1, (int) MAX_EXPIRY_SECONDS),
+                Requests.optionalInt("cltv_expiry", request.getCltvExpiry(), 2016)
+                        .orElse(NewInvoice.DEFAULT_FINAL_DELTA),
+                RouteMessages.routingHints(request.getRouteHintsList()),
+                Requests.optional(request.getFallbackAddr()).map(addresses).stream().toList());
     }
 
     /** It asks for the same as an invoice does, but for the preimage. */
-    static AddInvoice toHold(AddHoldInvoiceRequest request) {
+    static Invoice toHold(AddHoldInvoiceRequest request) {
         Requests.refuse(request);
-        return toAdd(Invoice.newBuilder().setMemo(request.getMemo()).setValue(request.getValue())
+        return Invoice.newBuilder().setMemo(request.getMemo()).setValue(request.getValue())
                 .setValueMsat(request.getValueMsat()).setDescriptionHash(request.getDescriptionHash())
-                .setExpiry(request.getExpiry()).setCltvExpiry(request.getCltvExpiry()).setPrivate(request.getPrivate())
-                .addAllRouteHints(request.getRouteHintsList()).setFallbackAddr(request.getFallbackAddr()).build());
+                .setExpiry(request.getExpiry()).setCltvExpiry(request.getCltvExpiry())
+                .addAllRouteHints(request.getRouteHintsList()).setFallbackAddr(request.getFallbackAddr()).build();
     }
 
-    static AddHoldInvoiceResp held(lnhub.actors.api.Invoice invoice) {
-        return AddHoldInvoiceResp.newBuilder().setPaymentRequest(invoice.paymentRequest())
-                .setAddIndex(invoice.addIndex()).setPaymentAddr(Messages.bytes(invoice.paymentSecret())).build();
-    }
-
-    static Bytes32 paymentHash(PaymentHash request) {
-        return request.getRHash().isEmpty()
-                ? Requests.bytes32("r_hash_str", request.getRHashStr())
-                : Requests.bytes32("r_hash", request.getRHash());
-    }
-
-    static AddInvoiceResponse added(lnhub.actors.api.Invoice invoice) {
-        return AddInvoiceResponse.newBuilder().setRHash(Messages.bytes(invoice.paymentHash()))
-                .setPaymentRequest(invoice.paymentRequest()).setAddIndex(invoice.addIndex())
-                .setPaymentAddr(Messages.bytes(invoice.paymentSecret())).build();
-    }
-
-    public static Invoice invoice(lnhub.actors.api.Invoice invoice) {
-        var message = Invoice.newBuilder().setMemo(invoice.description())
-                .setRHash(Messages.bytes(invoice.paymentHash()))
-                .setValue(invoice.amountMsat() / 1000).setValueMsat(invoice.amountMsat())
-                .setSettled(invoice.state() == InvoiceState.SETTLED)
-                .setCreationDate(invoice.created().getEpochSecond()).setPaymentRequest(invoice.paymentRequest())
-                .setExpiry(invoice.expiry().toSeconds()).setCltvExpiry(invoice.finalCltvExpiryDelta())
-                .setAddIndex(invoice.addIndex()).setSettleIndex(invoice.settleIndex())
-                .setAmtPaid(invoice.paidMsat()).setAmtPaidSat(invoice.paidMsat() / 1000)
-                .setAmtPaidMsat(invoice.paidMsat()).setState(state(invoice.state()))
-                .putAllFeatures(Messages.features(invoice.features()))
-                .setPaymentAddr(Messages.bytes(invoice.paymentSecret()))
-                .setIsKeysend(invoice.paymentRequest().isEmpty()).setPrivate(!invoice.routeHints().isEmpty())
-                .addAllRouteHints(invoice.routeHints().stream().map(InvoiceMessages::routeHint).toList())
-                .setFallbackAddr(invoice.fallbackAddress().orElse(""))
-                .addAllHtlcs(invoice.htlcs().stream().map(InvoiceMessages::htlc).toList());
-        invoice.preimage().ifPresent(preimage -> message.setRPreimage(Messages.bytes(preimage)));
-        invoice.settled().ifPresent(at -> message.setSettleDate(at.getEpochSecond()));
-        invoice.descriptionHash().ifPresent(hash -> message.setDescriptionHash(Messages.bytes(hash)));
+    static Invoice invoice(ListedInvoice listed) {
+        InvoiceView view = listed.view();
+        StoredInvoice stored = view.invoice();
+        long amountMsat = stored.amountMsat().orElse(0);
+        var message = Invoice.newBuilder().setMemo(stored.memo()).setRHash(Messages.bytes(stored.paymentHash()))
+                .setValue(amountMsat / 1000).setValueMsat(amountMsat)
+                .setSettled(view.status() == InvoiceStatus.SETTLED)
+                .setCreationDate(stored.createdAt()).setSettleDate(view.settledAtMs().orElse(0L) / 1000)
+                .setPaymentRequest(stored.paymentRequest()).setIsKeysend(stored.isKeysend())
+                .setExpiry(stored.expirySeconds()).setCltvExpiry(stored.minFinalCltvExpiryDelta())
+                .setAddIndex(listed.number()).setSettleIndex(listed.settled())
+                .setAmtPaid(view.paidMsat()).setAmtPaidSat(view.paidMsat() / 1000).setAmtPaidMsat(view.paidMsat())
+                .setPaymentAddr(Messages.bytes(stored.paymentSecret())).setState(switch (view.status()) {
+                    case OPEN -> Invoice.InvoiceState.OPEN;
+                    case ACCEPTED -> Invoice.InvoiceState.ACCEPTED;
+                    case SETTLED -> Invoice.InvoiceState.SETTLED;
+                    case CANCELED -> Invoice.InvoiceState.CANCELED;
+                });
+        view.htlcs().forEach(htlc -> message.addHtlcs(htlc(htlc)));
+        stored.preimage().ifPresent(preimage -> message.setRPreimage(Messages.bytes(preimage)));
+        stored.decoded().ifPresent(bolt11 -> {
+            bolt11.description().ifPresent(message::setMemo);
+            bolt11.descriptionHash().ifPresent(hash -> message.setDescriptionHash(Messages.bytes(hash)));
+            message.putAllFeatures(Messages.features(bolt11.features())).setPrivate(!bolt11.routingHints().isEmpty())
+                    .addAllRouteHints(routeHints(bolt11)).setFallbackAddr(InvoiceCalls.fallbackAddress(bolt11));
+        });
         return message.build();
     }
 
-    private static InvoiceHTLC htlc(LedgerApi.InvoiceHtlc htlc) {
-        var message = InvoiceHTLC.newBuilder().setChanId(htlc.channel().value()).setHtlcIndex(htlc.id())
-                .setAmtMsat(htlc.amountMsat()).setAcceptHeight(htlc.acceptHeight())
-                .setAcceptTime(htlc.accepted().getEpochSecond())
-                .setResolveTime(htlc.ended().map(Instant::getEpochSecond).orElse(0L))
-                .setExpiryHeight((int) htlc.cltvExpiry()).setState(switch (htlc.state()) {
+    /** Of an HTLC that an early release settled, only the amount and the end are known. */
+    private static InvoiceHTLC htlc(PayingHtlc htlc) {
+        long resolved = htlc.endedMs().orElse(0L) / 1000;
+        var message = InvoiceHTLC.newBuilder().setHtlcIndex(htlc.htlcId()).setAmtMsat(htlc.amountMsat())
+                .setAcceptTime(resolved).setResolveTime(resolved).setState(switch (htlc.status()) {
                     case OPEN, ACCEPTED -> InvoiceHTLCState.ACCEPTED;
                     case SETTLED -> InvoiceHTLCState.SETTLED;
                     case CANCELED -> InvoiceHTLCState.CANCELED;
-                }).setMppTotalAmtMsat(htlc.totalMsat());
-        htlc.records().forEach((type, value) ->
-                message.putCustomRecords(type, ByteString.copyFrom(value.unsafeArray())));
+                });
+        htlc.arrival().ifPresent(arrival -> message.setChanId(arrival.channel().value())
+                .setAcceptHeight(arrival.blockHeight()).setAcceptTime(arrival.atMs() / 1000)
+                .setExpiryHeight((int) arrival.cltvExpiry()).setMppTotalAmtMsat(arrival.totalMsat()));
+        htlc.records().forEach((type, value) -> message.putCustomRecords(type, Messages.bytes(value)));
         return message.build();
     }
 
-    private static Invoice.InvoiceState state(InvoiceState state) {
-        return switch (state) {
-            case OPEN -> Invoice.InvoiceState.OPEN;
-            case ACCEPTED -> Invoice.InvoiceState.ACCEPTED;
-            case SETTLED -> Invoice.InvoiceState.SETTLED;
-            case CANCELED -> Invoice.InvoiceState.CANCELED;
-        };
+    static ListInvoiceResponse invoices(List<ListedInvoice> page) {
+        var response = ListInvoiceResponse.newBuilder();
+        page.forEach(invoice -> response.addInvoices(invoice(invoice)));
+        if (!page.isEmpty()) {
+            response.setFirstIndexOffset(page.getFirst().number()).setLastIndexOffset(page.getLast().number());
+        }
+        return response.build();
     }
 
-    static PayReq decoded(DecodedInvoice invoice) {
-        var message = PayReq.newBuilder().setDestination(invoice.destination().toHex())
-                .setPaymentHash(invoice.paymentHash().toHex()).setNumSatoshis(invoice.amountMsat() / 1000)
-                .setNumMsat(invoice.amountMsat()).setTimestamp(invoice.created().getEpochSecond())
-                .setExpiry(invoice.expiry().toSeconds()).setDescription(invoice.description())
+    static PayReq decoded(lnhub.protocol.invoice.Invoice invoice) {
+        long amountMsat = invoice.amountMsat().orElse(0);
+        return PayReq.newBuilder().setDestination(invoice.payee().toHex())
+                .setPaymentHash(invoice.paymentHash().toHex()).setNumSatoshis(amountMsat / 1000).setNumMsat(amountMsat)
+                .setTimestamp(invoice.timestamp()).setExpiry(invoice.expirySeconds())
+                .setDescription(invoice.description().orElse(""))
                 .setDescriptionHash(invoice.descriptionHash().map(Bytes32::toHex).orElse(""))
-                .setFallbackAddr(invoice.fallbackAddress().orElse("")).setCltvExpiry(invoice.finalCltvExpiryDelta())
-                .addAllRouteHints(invoice.routeHints().stream().map(InvoiceMessages::routeHint).toList())
+                .setFallbackAddr(InvoiceCalls.fallbackAddress(invoice))
+                .setCltvExpiry(Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE))
+                .addAllRouteHints(routeHints(invoice))
                 .addAllBlindedPaths(invoice.blindedPaths().stream().map(InvoiceMessages::blindedPath).toList())
-                .putAllFeatures(Messages.features(invoice.features()));
-        invoice.paymentSecret().ifPresent(secret -> message.setPaymentAddr(Messages.bytes(secret)));
-        return message.build();
+                .setPaymentAddr(invoice.blindedPaths().isEmpty() ? Messages.bytes(invoice.paymentSecret())
+                        : ByteString.EMPTY)
+                .putAllFeatures(Messages.features(invoice.features())).build();
     }
 
     /** A BOLT 11 invoice names the first node of a path by its id, never by a channel. */
@@ -165,11 +165,15 @@ public final class InvoiceMessages {
                 .setHtlcMaxMsat(terms.htlcMaximumMsat()).build();
     }
 
-    private static RouteHint routeHint(List<lnhub.actors.api.RouteHint> path) {
-        return RouteHint.newBuilder().addAllHopHints(path.stream().map(hop -> HopHint.newBuilder()
-                .setNodeId(hop.nodeId().toHex()).setChanId(hop.shortChannelId().value())
+    private static List<RouteHint> routeHints(lnhub.protocol.invoice.Invoice invoice) {
+        return invoice.routingHints().stream().map(hint -> RouteHint.newBuilder().addAllHopHints(
+                hint.hops().stream().map(InvoiceMessages::hopHint).toList()).build()).toList();
+    }
+
+    private static HopHint hopHint(RoutingHint.Hop hop) {
+        return HopHint.newBuilder().setNodeId(hop.nodeId().toHex()).setChanId(hop.shortChannelId().value())
                 .setFeeBaseMsat((int) hop.feeBaseMsat())
                 .setFeeProportionalMillionths((int) hop.feeProportionalMillionths())
-                .setCltvExpiryDelta(hop.cltvExpiryDelta()).build()).toList()).build();
+                .setCltvExpiryDelta(hop.cltvExpiryDelta()).build();
     }
 }

@@ -2,10 +2,13 @@ package lnhub.ops.service.invoices;
 
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import lnhub.actors.api.LedgerApi;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.invoice.ListedInvoice;
+import lnhub.actors.invoice.StoredInvoice;
+import lnhub.actors.ledger.NodeInvoices;
+import lnhub.actors.ledger.NodeLedger;
 import lnhub.actors.rpc.InvoiceCalls;
-import lnhub.ops.api.Answers;
+import lnhub.ops.api.Messages;
 import lnhub.ops.api.OpenStreams;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
@@ -33,99 +36,104 @@ import lnhub.ops.service.router.LedgerMessages;
 
 /** BOLT 11 invoices and hold invoices. */
 public final class InvoiceService implements RpcService {
-    private final InvoiceCalls invoices;
-    private final LedgerApi ledger;
+    private final InvoiceCalls calls;
+    private final NodeInvoices invoices;
+    private final NodeLedger ledger;
     private final OpenStreams streams;
-    private final OpenStreams invoiceStreams;
+    /** Some tools follow every open invoice by a stream, so those streams have a limit of their own. */
+    private final OpenStreams invoiceStreams = new OpenStreams();
 
-    public InvoiceService(InvoiceCalls invoices, LedgerApi ledger, OpenStreams streams, OpenStreams invoiceStreams) {
+    public InvoiceService(InvoiceCalls calls, NodeInvoices invoices, NodeLedger ledger, OpenStreams streams) {
+        this.calls = calls;
         this.invoices = invoices;
         this.ledger = ledger;
         this.streams = streams;
-        this.invoiceStreams = invoiceStreams;
     }
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(LightningGrpc.getAddInvoiceMethod(), this::addInvoice);
-        rpcs.streaming(LightningGrpc.getLookupInvoiceMethod(), this::lookupInvoice);
-        rpcs.streaming(LightningGrpc.getDecodePayReqMethod(), this::decodePayReq);
-        rpcs.streaming(LightningGrpc.getListInvoicesMethod(), this::listInvoices);
+        rpcs.unary(LightningGrpc.getAddInvoiceMethod(), this::addInvoice);
+        rpcs.unary(LightningGrpc.getLookupInvoiceMethod(), this::lookupInvoice);
+        rpcs.immediate(LightningGrpc.getDecodePayReqMethod(), this::decodePayReq);
+        rpcs.unary(LightningGrpc.getListInvoicesMethod(), this::listInvoices);
         rpcs.streaming(LightningGrpc.getSubscribeInvoicesMethod(), this::subscribeInvoices);
-        rpcs.streaming(InvoicesGrpc.getLookupInvoiceV2Method(), this::lookupInvoiceV2);
-        rpcs.streaming(InvoicesGrpc.getAddHoldInvoiceMethod(), this::addHoldInvoice);
-        rpcs.streaming(InvoicesGrpc.getSettleInvoiceMethod(), this::settleInvoice);
-        rpcs.streaming(InvoicesGrpc.getCancelInvoiceMethod(), this::cancelInvoice);
+        rpcs.unary(InvoicesGrpc.getLookupInvoiceV2Method(), this::lookupInvoiceV2);
+        rpcs.unary(InvoicesGrpc.getAddHoldInvoiceMethod(), this::addHoldInvoice);
+        rpcs.unary(InvoicesGrpc.getSettleInvoiceMethod(), this::settleInvoice);
+        rpcs.unary(InvoicesGrpc.getCancelInvoiceMethod(), this::cancelInvoice);
         rpcs.streaming(InvoicesGrpc.getSubscribeSingleInvoiceMethod(), this::subscribeSingleInvoice);
     }
 
-    private void addInvoice(Invoice request, StreamObserver<AddInvoiceResponse> caller) {
-        Answers.one(caller, () -> invoices.add(InvoiceMessages.toAdd(request)), InvoiceMessages::added);
+    private CompletionStage<AddInvoiceResponse> addInvoice(Invoice request) {
+        return calls.add(InvoiceMessages.toAdd(request, calls::parseAddress), Optional.empty(), request.getPrivate())
+                .thenApply(added -> {
+                    StoredInvoice invoice = added.view().invoice();
+                    return AddInvoiceResponse.newBuilder().setRHash(Messages.bytes(invoice.paymentHash()))
+                            .setPaymentRequest(invoice.paymentRequest()).setAddIndex(added.number())
+                            .setPaymentAddr(Messages.bytes(invoice.paymentSecret())).build();
+                });
     }
 
-    private void lookupInvoice(PaymentHash request, StreamObserver<Invoice> caller) {
-        Answers.one(caller, () -> invoices.lookup(InvoiceMessages.paymentHash(request)), InvoiceMessages::invoice);
+    private CompletionStage<AddHoldInvoiceResp> addHoldInvoice(AddHoldInvoiceRequest request) {
+        return calls.add(InvoiceMessages.toAdd(InvoiceMessages.toHold(request), calls::parseAddress),
+                Optional.of(Requests.bytes32("hash", request.getHash())), request.getPrivate()).thenApply(added ->
+                        AddHoldInvoiceResp.newBuilder().setPaymentRequest(added.view().invoice().paymentRequest())
+                                .setPaymentAddr(Messages.bytes(added.view().invoice().paymentSecret()))
+                                .setAddIndex(added.number()).build());
     }
 
-    private void decodePayReq(PayReqString request, StreamObserver<PayReq> caller) {
-        Answers.one(caller, () -> CompletableFuture.completedStage(invoices.decode(request.getPayReq())),
-                InvoiceMessages::decoded);
+    private CompletionStage<Invoice> lookupInvoice(PaymentHash request) {
+        return invoices.lookup(request.getRHash().isEmpty() ? Requests.bytes32("r_hash_str", request.getRHashStr())
+                : Requests.bytes32("r_hash", request.getRHash())).thenApply(InvoiceMessages::invoice);
     }
 
-    private void listInvoices(ListInvoiceRequest request, StreamObserver<ListInvoiceResponse> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request);
-            return ledger.invoices(LedgerMessages.pages(request), request.getPendingOnly());
-        }, LedgerMessages::invoices);
+    private CompletionStage<Invoice> lookupInvoiceV2(LookupInvoiceMsg request) {
+        Requests.refuse(request, "set_id");
+        if (request.getLookupModifier() == LookupModifier.HTLC_SET_ONLY) {
+            throw Requests.invalid("lookup_modifier HTLC_SET_ONLY needs a set_id, which this node does not have");
+        }
+        CompletionStage<ListedInvoice> found = switch (request.getInvoiceRefCase()) {
+            case PAYMENT_HASH -> invoices.lookup(Requests.bytes32("payment_hash", request.getPaymentHash()));
+            // The ledger may not have its payment yet.
+            case PAYMENT_ADDR -> ledger.invoiceAt(Requests.bytes32("payment_addr", request.getPaymentAddr()))
+                    .thenCompose(invoices::lookup);
+            default -> throw Requests.invalid("payment_hash or payment_addr must say which invoice is meant");
+        };
+        return found.thenApply(InvoiceMessages::invoice);
+    }
+
+    private PayReq decodePayReq(PayReqString request) {
+        return InvoiceMessages.decoded(calls.decode(request.getPayReq()));
+    }
+
+    private CompletionStage<ListInvoiceResponse> listInvoices(ListInvoiceRequest request) {
+        Requests.refuse(request);
+        return ledger.invoices(LedgerMessages.query(request)).thenApply(InvoiceMessages::invoices);
+    }
+
+    private CompletionStage<SettleInvoiceResp> settleInvoice(SettleInvoiceMsg request) {
+        Requests.refuse(request);
+        return invoices.settle(Requests.bytes32("preimage", request.getPreimage()))
+                .thenApply(_ -> SettleInvoiceResp.getDefaultInstance());
+    }
+
+    private CompletionStage<CancelInvoiceResp> cancelInvoice(CancelInvoiceMsg request) {
+        Requests.refuse(request);
+        return invoices.cancel(Requests.bytes32("payment_hash", request.getPaymentHash()))
+                .thenApply(_ -> CancelInvoiceResp.getDefaultInstance());
     }
 
     private void subscribeInvoices(InvoiceSubscription request, StreamObserver<Invoice> caller) {
-        streams.<lnhub.actors.api.Invoice, Invoice>open(caller, updates -> {
+        streams.<ListedInvoice, Invoice>open(caller, updates -> {
             Requests.refuse(request);
-            return invoices.invoices(request.getAddIndex(), request.getSettleIndex(), updates);
+            return calls.subscribe(request.getAddIndex(), request.getSettleIndex(), updates);
         }, invoice -> Optional.of(InvoiceMessages.invoice(invoice)));
     }
 
-    private void lookupInvoiceV2(LookupInvoiceMsg request, StreamObserver<Invoice> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request, "set_id");
-            if (request.getLookupModifier() == LookupModifier.HTLC_SET_ONLY) {
-                throw Requests.invalid("lookup_modifier HTLC_SET_ONLY needs a set_id, which this node does not have");
-            }
-            return switch (request.getInvoiceRefCase()) {
-                case PAYMENT_HASH -> invoices.lookup(Requests.bytes32("payment_hash", request.getPaymentHash()));
-                // The list may not have its payment yet.
-                case PAYMENT_ADDR -> ledger
-                        .invoiceAt(Requests.bytes32("payment_addr", request.getPaymentAddr()))
-                        .thenCompose(listed -> invoices.lookup(listed.paymentHash()));
-                default -> throw Requests.invalid("payment_hash or payment_addr must say which invoice is meant");
-            };
-        }, InvoiceMessages::invoice);
-    }
-
-    private void addHoldInvoice(AddHoldInvoiceRequest request, StreamObserver<AddHoldInvoiceResp> caller) {
-        Answers.one(caller, () -> invoices.add(InvoiceMessages.toHold(request),
-                Requests.bytes32("hash", request.getHash())), InvoiceMessages::held);
-    }
-
-    private void settleInvoice(SettleInvoiceMsg request, StreamObserver<SettleInvoiceResp> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request);
-            return invoices.settle(Requests.bytes32("preimage", request.getPreimage()));
-        }, settled -> SettleInvoiceResp.getDefaultInstance());
-    }
-
-    private void cancelInvoice(CancelInvoiceMsg request, StreamObserver<CancelInvoiceResp> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request);
-            return invoices.cancel(Requests.bytes32("payment_hash", request.getPaymentHash()));
-        }, canceled -> CancelInvoiceResp.getDefaultInstance());
-    }
-
     private void subscribeSingleInvoice(SubscribeSingleInvoiceRequest request, StreamObserver<Invoice> caller) {
-        invoiceStreams.<lnhub.actors.api.Invoice, Invoice>open(caller, updates -> {
+        invoiceStreams.<ListedInvoice, Invoice>open(caller, updates -> {
             Requests.refuse(request);
-            return invoices.invoice(Requests.bytes32("r_hash", request.getRHash()), updates);
+            return calls.subscribe(Requests.bytes32("r_hash", request.getRHash()), updates);
         }, invoice -> Optional.of(InvoiceMessages.invoice(invoice)));
     }
 }

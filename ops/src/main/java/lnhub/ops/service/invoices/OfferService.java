@@ -1,11 +1,9 @@
 package lnhub.ops.service.invoices;
 
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import lnhub.actors.api.OfferApi;
-import lnhub.ops.api.Answers;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.offer.Offers;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
@@ -21,6 +19,7 @@ import lnhub.ops.hubrpc.ListOffersResponse;
 import lnhub.ops.hubrpc.OfferPath;
 import lnhub.ops.hubrpc.OffersGrpc;
 import lnhub.ops.hubrpc.OwnOffer;
+import lnhub.persistence.tables.OwnOffers;
 import lnhub.protocol.blinding.BlindedPath;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.offer.Bolt12Offer;
@@ -32,74 +31,73 @@ public final class OfferService implements RpcService {
     private static final long USUAL_TIMEOUT_SECONDS = 30;
     private static final int USUAL_OFFERS = 1_000;
 
-    private final OfferApi offers;
+    private final Offers offers;
 
-    public OfferService(OfferApi offers) {
+    public OfferService(Offers offers) {
         this.offers = offers;
     }
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(OffersGrpc.getAddOfferMethod(), this::addOffer);
-        rpcs.streaming(OffersGrpc.getListOffersMethod(), this::listOffers);
-        rpcs.streaming(OffersGrpc.getDisableOfferMethod(), this::disableOffer);
-        rpcs.streaming(OffersGrpc.getDecodeOfferMethod(), this::decodeOffer);
-        rpcs.streaming(OffersGrpc.getFetchInvoiceMethod(), this::fetchInvoice);
+        rpcs.unary(OffersGrpc.getAddOfferMethod(), this::addOffer);
+        rpcs.unary(OffersGrpc.getListOffersMethod(), this::listOffers);
+        rpcs.unary(OffersGrpc.getDisableOfferMethod(), this::disableOffer);
+        rpcs.immediate(OffersGrpc.getDecodeOfferMethod(), this::decodeOffer);
+        rpcs.unary(OffersGrpc.getFetchInvoiceMethod(), this::fetchInvoice);
     }
 
-    private void addOffer(AddOfferRequest request, StreamObserver<AddOfferResponse> caller) {
-        Answers.one(caller, () -> offers.add(new OfferApi.NewOffer(given(request.getAmountMsat()),
-                request.getDescription(), Requests.optional(request.getIssuer()), given(request.getExpiry()))),
-                offer -> AddOfferResponse.newBuilder().setOffer(offer.text())
-                        .setOfferId(offer.decoded().offer().id().toHex()).build());
+    private CompletionStage<AddOfferResponse> addOffer(AddOfferRequest request) {
+        return offers.add(new Offers.NewOffer(given(request.getAmountMsat()), request.getDescription(),
+                Requests.optional(request.getIssuer()), given(request.getExpiry()))).thenApply(offer ->
+                        AddOfferResponse.newBuilder().setOffer(offer.text()).setOfferId(offer.id().toHex()).build());
     }
 
-    private void listOffers(ListOffersRequest request, StreamObserver<ListOffersResponse> caller) {
-        Answers.one(caller, () -> offers.list(request.getIndexOffset(),
-                        request.getMaxOffers() == 0 ? USUAL_OFFERS : request.getMaxOffers()),
-                page -> ListOffersResponse.newBuilder().addAllOffers(page.stream().map(OfferService::own).toList())
+    private CompletionStage<ListOffersResponse> listOffers(ListOffersRequest request) {
+        return offers.list(request.getIndexOffset(), request.getMaxOffers() == 0 ? USUAL_OFFERS
+                : request.getMaxOffers()).thenApply(page -> ListOffersResponse.newBuilder()
+                        .addAllOffers(page.stream().map(this::own).toList())
                         .setLastIndexOffset(page.isEmpty() ? 0 : page.getLast().number()).build());
     }
 
-    private void disableOffer(DisableOfferRequest request, StreamObserver<OwnOffer> caller) {
-        Answers.one(caller, () -> offers.disable(request.getOffer()), OfferService::own);
+    private CompletionStage<OwnOffer> disableOffer(DisableOfferRequest request) {
+        return offers.disable(request.getOffer()).thenApply(this::own);
     }
 
-    private static OwnOffer own(OfferApi.Own offer) {
-        return OwnOffer.newBuilder().setOfferId(offer.decoded().offer().id().toHex()).setOffer(offer.text())
-                .setCreationDate(offer.created().getEpochSecond()).setDisabled(offer.disabled())
-                .setDecoded(decoded(offer.decoded())).build();
+    private DecodeOfferResponse decodeOffer(DecodeOfferRequest request) {
+        return decoded(request.getOffer());
     }
 
-    private void decodeOffer(DecodeOfferRequest request, StreamObserver<DecodeOfferResponse> caller) {
-        Answers.one(caller, () -> CompletableFuture.completedStage(offers.decode(request.getOffer())),
-                OfferService::decoded);
-    }
-
-    private void fetchInvoice(FetchInvoiceRequest request, StreamObserver<FetchInvoiceResponse> caller) {
-        Answers.one(caller, () -> offers.fetchInvoice(request.getOffer(), new InvoiceRequest.Wanted(
-                given(request.getAmountMsat()), given(request.getQuantity()),
-                Requests.optional(request.getPayerNote())),
-                Duration.ofSeconds(given(request.getTimeoutSeconds()).orElse(USUAL_TIMEOUT_SECONDS))),
-                invoice -> FetchInvoiceResponse.newBuilder().setInvoice(invoice.text())
+    private CompletionStage<FetchInvoiceResponse> fetchInvoice(FetchInvoiceRequest request) {
+        InvoiceRequest.Wanted wanted = new InvoiceRequest.Wanted(given(request.getAmountMsat()),
+                given(request.getQuantity()), Requests.optional(request.getPayerNote()));
+        return offers.fetchInvoice(request.getOffer(), wanted,
+                Duration.ofSeconds(given(request.getTimeoutSeconds()).orElse(USUAL_TIMEOUT_SECONDS)))
+                .thenApply(invoice -> FetchInvoiceResponse.newBuilder().setInvoice(invoice.text())
                         .setPaymentHash(invoice.paymentHash().toHex()).setAmountMsat(invoice.amountMsat()).build());
+    }
+
+    private OwnOffer own(OwnOffers.Row offer) {
+        return OwnOffer.newBuilder().setOfferId(offer.id().toHex()).setOffer(offer.text())
+                .setCreationDate(offer.createdMs() / 1000).setDisabled(offer.disabled())
+                .setDecoded(decoded(offer.text())).build();
     }
 
     private static Optional<Long> given(long number) {
         return number == 0 ? Optional.empty() : Optional.of(number);
     }
 
-    private static DecodeOfferResponse decoded(OfferApi.Decoded decoded) {
-        Bolt12Offer offer = decoded.offer();
+    private DecodeOfferResponse decoded(String text) {
+        Bolt12Offer offer = offers.decode(text);
         long amount = offer.amount().orElse(0L);
         return DecodeOfferResponse.newBuilder().addAllChains(offer.chains().stream().map(Bytes32::toHex).toList())
                 .setAmountMsat(offer.currency().isEmpty() ? amount : 0).setCurrency(offer.currency().orElse(""))
                 .setCurrencyAmount(offer.currency().isEmpty() ? 0 : amount)
                 .setDescription(offer.description().orElse("")).setIssuer(offer.issuer().orElse(""))
                 .setIssuerId(offer.issuerId().map(PublicKey::toHex).orElse(""))
-                .setAbsoluteExpiry(offer.expiresAt().orElse(0L)).setExpired(decoded.expired())
+                .setAbsoluteExpiry(offer.expiresAt().orElse(0L)).setExpired(offers.isExpired(offer))
                 .setHasQuantity(offer.quantityMax().isPresent()).setQuantityMax(offer.quantityMax().orElse(0L))
-                .addAllPaths(offer.paths().stream().map(OfferService::path).toList()).setOwn(decoded.own()).build();
+                .addAllPaths(offer.paths().stream().map(OfferService::path).toList())
+                .setOwn(offers.isOwn(offer)).build();
     }
 
     private static OfferPath path(BlindedPath path) {

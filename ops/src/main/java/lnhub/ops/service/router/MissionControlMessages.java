@@ -1,11 +1,6 @@
 package lnhub.ops.service.router;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import lnhub.actors.api.ExperienceApi.Chance;
-import lnhub.actors.api.ExperienceApi.Known;
-import lnhub.actors.api.ExperienceApi.Parameters;
+import lnhub.actors.payment.MissionControl;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.routerrpc.AprioriParameters;
@@ -13,12 +8,11 @@ import lnhub.ops.routerrpc.MissionControlConfig;
 import lnhub.ops.routerrpc.MissionControlConfig.ProbabilityModel;
 import lnhub.ops.routerrpc.PairData;
 import lnhub.ops.routerrpc.PairHistory;
-import lnhub.ops.routerrpc.QueryMissionControlResponse;
-import lnhub.ops.routerrpc.QueryProbabilityResponse;
-import lnhub.ops.routerrpc.XImportMissionControlRequest;
+import lnhub.persistence.tables.NodePairs.Row;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.routing.path.PairResult;
 
-/** What payments have taught the node, in lnd's messages. */
+/** Mission control in lnd's messages. */
 final class MissionControlMessages {
     /** By lnd's formula: what is known of a node's other channels says nothing of one that nobody has tried. */
     private static final double WEIGHT = 1;
@@ -29,62 +23,43 @@ final class MissionControlMessages {
     private MissionControlMessages() {
     }
 
-    static QueryMissionControlResponse pairs(List<Known> pairs) {
-        return QueryMissionControlResponse.newBuilder().addAllPairs(pairs.stream().map(pair -> PairHistory.newBuilder()
-                .setNodeFrom(Messages.bytes(pair.from())).setNodeTo(Messages.bytes(pair.to())).setHistory(data(pair))
-                .build()).toList()).build();
+    static PairHistory pair(Row pair) {
+        return PairHistory.newBuilder().setNodeFrom(Messages.bytes(pair.from())).setNodeTo(Messages.bytes(pair.to()))
+                .setHistory(history(pair)).build();
     }
 
-    static QueryProbabilityResponse chance(Chance chance) {
-        return QueryProbabilityResponse.newBuilder().setProbability(chance.probability())
-                .setHistory(data(chance.known())).build();
-    }
-
-    private static PairData data(Known pair) {
-        return PairData.newBuilder().setFailTime(seconds(pair.failed())).setFailAmtMsat(pair.failMsat())
-                .setFailAmtSat(pair.failMsat() / 1000).setSuccessTime(seconds(pair.succeeded()))
+    static PairData history(Row pair) {
+        return PairData.newBuilder().setFailTime(pair.failedMs() / 1000).setFailAmtMsat(pair.failMsat())
+                .setFailAmtSat(pair.failMsat() / 1000).setSuccessTime(pair.succeededMs() / 1000)
                 .setSuccessAmtMsat(pair.successMsat()).setSuccessAmtSat(pair.successMsat() / 1000).build();
     }
 
-    private static long seconds(Optional<Instant> time) {
-        return time.map(Instant::getEpochSecond).orElse(0L);
-    }
-
-    // --- what others have learned ---
-
-    static List<Known> toLearn(XImportMissionControlRequest request) {
-        if (request.getPairsCount() == 0) {
-            throw Requests.invalid("at least one pair required for import");
-        }
-        return request.getPairsList().stream().map(MissionControlMessages::known).toList();
-    }
-
-    private static Known known(PairHistory pair) {
+    static Row toImport(PairHistory pair) {
         PublicKey from = Requests.publicKey("node_from", pair.getNodeFrom());
         PublicKey to = Requests.publicKey("node_to", pair.getNodeTo());
         String name = "pair: " + from.toHex() + " -> " + to.toHex() + ": ";
         PairData data = pair.getHistory();
-        Optional<Instant> failed = time(name + "fail_time", data.getFailTime());
-        Optional<Instant> succeeded = time(name + "success_time", data.getSuccessTime());
+        long failedMs = millis(name + "fail_time", data.getFailTime());
+        long succeededMs = millis(name + "success_time", data.getSuccessTime());
         long successMsat = amount(name + "success_amt", data.getSuccessAmtMsat(), data.getSuccessAmtSat());
         if (from.equals(to)) {
             throw Requests.invalid(name + "source and destination node must differ");
         }
-        if (succeeded.isPresent() != successMsat > 0) {
+        if ((succeededMs != 0) != (successMsat > 0)) {
             throw Requests.invalid(name + "a success has both a time and an amount");
         }
-        if (failed.isEmpty() && succeeded.isEmpty()) {
+        if (failedMs == 0 && succeededMs == 0) {
             throw Requests.invalid(name + "either success or failure result required");
         }
-        return new Known(from, to, failed, amount(name + "fail_amt", data.getFailAmtMsat(), data.getFailAmtSat()),
-                succeeded, successMsat);
+        return new Row(from, to, 0, failedMs, amount(name + "fail_amt", data.getFailAmtMsat(), data.getFailAmtSat()),
+                succeededMs, successMsat);
     }
 
-    private static Optional<Instant> time(String name, long seconds) {
+    private static long millis(String name, long seconds) {
         if (seconds < 0 || seconds > 0xFFFF_FFFFL) {
             throw Requests.invalid(name + " must be seconds since 1970, got " + seconds);
         }
-        return seconds == 0 ? Optional.empty() : Optional.of(Instant.ofEpochSecond(seconds));
+        return seconds * 1000;
     }
 
     /** Both say the same, or one says nothing. */
@@ -95,21 +70,20 @@ final class MissionControlMessages {
         return Requests.amountMsat(name, msat == 0 ? sat : 0, msat);
     }
 
-    // --- how it is judged ---
-
-    static MissionControlConfig config(Parameters parameters) {
-        long halfLife = parameters.halfLife().toSeconds();
+    static MissionControlConfig config() {
+        long halfLife = PairResult.HALF_LIFE_MS / 1000;
         return MissionControlConfig.newBuilder().setModel(ProbabilityModel.APRIORI)
-                .setMaximumPaymentResults(parameters.mostPairs())
-                .setMinimumFailureRelaxInterval(parameters.relax().toSeconds()).setHalfLifeSeconds(halfLife)
-                .setHopProbability((float) parameters.untried()).setWeight((float) WEIGHT)
+                .setMaximumPaymentResults(MissionControl.MAX_PAIRS)
+                .setMinimumFailureRelaxInterval(PairResult.RELAX_MS / 1000).setHalfLifeSeconds(halfLife)
+                .setHopProbability((float) PairResult.UNTRIED).setWeight((float) WEIGHT)
                 .setApriori(AprioriParameters.newBuilder().setHalfLifeSeconds(halfLife)
-                        .setHopProbability(parameters.untried()).setWeight(WEIGHT)
+                        .setHopProbability(PairResult.UNTRIED).setWeight(WEIGHT)
                         .setCapacityFraction(CAPACITY_FRACTION)).build();
     }
 
     /** @throws lnhub.actors.api.Refused naming what differs */
-    static void requireSame(MissionControlConfig wanted, MissionControlConfig ours) {
+    static void requireSame(MissionControlConfig wanted) {
+        MissionControlConfig ours = config();
         if (wanted.getModel() != ProbabilityModel.APRIORI || wanted.hasBimodal()) {
             throw Requests.invalid("model must be APRIORI: this node has no other");
         }

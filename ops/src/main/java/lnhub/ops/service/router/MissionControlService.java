@@ -1,15 +1,12 @@
 package lnhub.ops.service.router;
 
-import io.grpc.stub.StreamObserver;
-import java.util.concurrent.CompletableFuture;
-import lnhub.actors.api.ExperienceApi;
-import lnhub.ops.api.Answers;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.payment.MissionControl;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
 import lnhub.ops.routerrpc.GetMissionControlConfigRequest;
 import lnhub.ops.routerrpc.GetMissionControlConfigResponse;
-import lnhub.ops.routerrpc.MissionControlConfig;
 import lnhub.ops.routerrpc.QueryMissionControlRequest;
 import lnhub.ops.routerrpc.QueryMissionControlResponse;
 import lnhub.ops.routerrpc.QueryProbabilityRequest;
@@ -21,63 +18,60 @@ import lnhub.ops.routerrpc.SetMissionControlConfigRequest;
 import lnhub.ops.routerrpc.SetMissionControlConfigResponse;
 import lnhub.ops.routerrpc.XImportMissionControlRequest;
 import lnhub.ops.routerrpc.XImportMissionControlResponse;
+import lnhub.protocol.crypto.PublicKey;
 
 /** What payments have taught the node about other nodes' channels. */
 public final class MissionControlService implements RpcService {
-    private final ExperienceApi missionControl;
+    private final MissionControl missionControl;
 
-    public MissionControlService(ExperienceApi missionControl) {
+    public MissionControlService(MissionControl missionControl) {
         this.missionControl = missionControl;
     }
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(RouterGrpc.getQueryMissionControlMethod(), this::queryMissionControl);
-        rpcs.streaming(RouterGrpc.getResetMissionControlMethod(), this::resetMissionControl);
-        rpcs.streaming(RouterGrpc.getXImportMissionControlMethod(), this::xImportMissionControl);
-        rpcs.streaming(RouterGrpc.getQueryProbabilityMethod(), this::queryProbability);
-        rpcs.streaming(RouterGrpc.getGetMissionControlConfigMethod(), this::getMissionControlConfig);
-        rpcs.streaming(RouterGrpc.getSetMissionControlConfigMethod(), this::setMissionControlConfig);
+        rpcs.unary(RouterGrpc.getQueryMissionControlMethod(), this::queryMissionControl);
+        rpcs.unary(RouterGrpc.getResetMissionControlMethod(), this::resetMissionControl);
+        rpcs.unary(RouterGrpc.getXImportMissionControlMethod(), this::xImportMissionControl);
+        rpcs.unary(RouterGrpc.getQueryProbabilityMethod(), this::queryProbability);
+        rpcs.immediate(RouterGrpc.getGetMissionControlConfigMethod(), this::getMissionControlConfig);
+        rpcs.immediate(RouterGrpc.getSetMissionControlConfigMethod(), this::setMissionControlConfig);
     }
 
-    private void queryMissionControl(QueryMissionControlRequest request,
-            StreamObserver<QueryMissionControlResponse> caller) {
-        Answers.one(caller, () -> missionControl.pairs(), MissionControlMessages::pairs);
+    private CompletionStage<QueryMissionControlResponse> queryMissionControl(QueryMissionControlRequest request) {
+        return missionControl.pairs().thenApply(pairs -> QueryMissionControlResponse.newBuilder()
+                .addAllPairs(pairs.stream().map(MissionControlMessages::pair).toList()).build());
     }
 
-    private void resetMissionControl(ResetMissionControlRequest request,
-            StreamObserver<ResetMissionControlResponse> caller) {
-        Answers.one(caller, () -> missionControl.forget(), done -> ResetMissionControlResponse.getDefaultInstance());
+    private CompletionStage<ResetMissionControlResponse> resetMissionControl(ResetMissionControlRequest request) {
+        return missionControl.reset().thenApply(_ -> ResetMissionControlResponse.getDefaultInstance());
     }
 
-    private void xImportMissionControl(XImportMissionControlRequest request,
-            StreamObserver<XImportMissionControlResponse> caller) {
-        Answers.one(caller, () -> missionControl.learn(MissionControlMessages.toLearn(request), request.getForce()),
-                done -> XImportMissionControlResponse.getDefaultInstance());
+    private CompletionStage<XImportMissionControlResponse> xImportMissionControl(XImportMissionControlRequest request) {
+        if (request.getPairsCount() == 0) {
+            throw Requests.invalid("at least one pair required for import");
+        }
+        return missionControl.importPairs(
+                request.getPairsList().stream().map(MissionControlMessages::toImport).toList(), request.getForce())
+                .thenApply(_ -> XImportMissionControlResponse.getDefaultInstance());
     }
 
-    private void queryProbability(QueryProbabilityRequest request, StreamObserver<QueryProbabilityResponse> caller) {
-        Answers.one(caller, () -> missionControl.chance(Requests.publicKey("from_node", request.getFromNode()),
-                Requests.publicKey("to_node", request.getToNode()),
-                Requests.amountMsat("amt_msat", 0, request.getAmtMsat())), MissionControlMessages::chance);
+    private CompletionStage<QueryProbabilityResponse> queryProbability(QueryProbabilityRequest request) {
+        PublicKey from = Requests.publicKey("from_node", request.getFromNode());
+        PublicKey to = Requests.publicKey("to_node", request.getToNode());
+        long amountMsat = Requests.amountMsat("amt_msat", 0, request.getAmtMsat());
+        return missionControl.history(from, to).thenApply(history -> QueryProbabilityResponse.newBuilder()
+                .setProbability(missionControl.probability(history, amountMsat))
+                .setHistory(MissionControlMessages.history(history)).build());
     }
 
-    private void getMissionControlConfig(GetMissionControlConfigRequest request,
-            StreamObserver<GetMissionControlConfigResponse> caller) {
-        Answers.one(caller, () -> CompletableFuture.completedStage(config()),
-                config -> GetMissionControlConfigResponse.newBuilder().setConfig(config).build());
-    }
-
-    private MissionControlConfig config() {
-        return MissionControlMessages.config(missionControl.parameters());
+    private GetMissionControlConfigResponse getMissionControlConfig(GetMissionControlConfigRequest request) {
+        return GetMissionControlConfigResponse.newBuilder().setConfig(MissionControlMessages.config()).build();
     }
 
     /** Some tools set what they have read. */
-    private void setMissionControlConfig(SetMissionControlConfigRequest request,
-            StreamObserver<SetMissionControlConfigResponse> caller) {
-        Answers.one(caller, () -> {
-            MissionControlMessages.requireSame(request.getConfig(), config());
-            return CompletableFuture.completedStage(null);
-        }, done -> SetMissionControlConfigResponse.getDefaultInstance());
+    private SetMissionControlConfigResponse setMissionControlConfig(SetMissionControlConfigRequest request) {
+        MissionControlMessages.requireSame(request.getConfig());
+        return SetMissionControlConfigResponse.getDefaultInstance();
     }
 }

@@ -1,46 +1,42 @@
 package lnhub.ops.service.router;
 
 import com.google.protobuf.ByteString;
-import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import lnhub.actors.api.Attempt;
-import lnhub.actors.api.AttemptFailure;
-import lnhub.actors.api.AttemptStatus;
-import lnhub.actors.api.Hop;
-import lnhub.actors.api.PaymentFailure;
-import lnhub.actors.api.PaymentStatus;
-import lnhub.actors.api.PaymentTarget;
-import lnhub.actors.api.QueryRoutes;
-import lnhub.actors.api.SendPayment;
+import lnhub.actors.ledger.LedgerList.Listed;
+import lnhub.actors.payment.Attempt;
+import lnhub.actors.payment.PaymentEvent.AttemptFailed;
+import lnhub.actors.payment.PaymentEvent.PaymentSucceeded;
+import lnhub.actors.payment.PaymentOrder;
+import lnhub.actors.payment.PaymentOrder.Limits;
+import lnhub.actors.payment.PaymentView;
+import lnhub.actors.rpc.PaymentCalls;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.lnrpc.Failure;
 import lnhub.ops.lnrpc.Failure.FailureCode;
-import lnhub.ops.lnrpc.FeeLimit;
 import lnhub.ops.lnrpc.HTLCAttempt;
 import lnhub.ops.lnrpc.HTLCAttempt.HTLCStatus;
+import lnhub.ops.lnrpc.Hop;
+import lnhub.ops.lnrpc.ListPaymentsResponse;
 import lnhub.ops.lnrpc.MPPRecord;
 import lnhub.ops.lnrpc.Payment;
 import lnhub.ops.lnrpc.PaymentFailureReason;
-import lnhub.ops.lnrpc.QueryRoutesRequest;
 import lnhub.ops.lnrpc.Route;
 import lnhub.ops.routerrpc.SendPaymentRequest;
-import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
-import lnhub.routing.path.RouteLimits;
 
-/** Payments and routes in lnd's messages. */
+/** Payments in lnd's messages. */
 public final class PaymentMessages {
+    private static final long NANOS_PER_MS = 1_000_000;
     private static final int DEFAULT_TIMEOUT_SECONDS = 60;
     private static final int MAX_TIMEOUT_SECONDS = 86_400;
     private static final int MAX_PARTS = 1_000;
     /** As lnd has it: most clients do not say. */
     private static final int DEFAULT_PARTS = 16;
-    /** As lnd has it for payments to a node. LDK takes no keysend with less than 41 blocks. */
-    private static final int DEFAULT_FINAL_CLTV_DELTA = 80;
 
     /** BOLT 4, "Failure Messages": the codes with their flags, to lnd's enumeration. */
     private static final Map<Integer, FailureCode> CODES = Map.ofEntries(
@@ -75,19 +71,23 @@ public final class PaymentMessages {
      * {@code cancelable} is only a permission and not needed: by it a payment may end when its client goes away. Ours
      * ends at its timeout.
      */
-    static SendPayment toSend(SendPaymentRequest request) {
+    static PaymentCalls.Options options(SendPaymentRequest request) {
         Requests.refuse(request, "amp", "first_hop_custom_records");
         int timeout = request.getTimeoutSeconds() == 0 ? DEFAULT_TIMEOUT_SECONDS : request.getTimeoutSeconds();
         int parts = request.getMaxParts() == 0 ? DEFAULT_PARTS : request.getMaxParts();
-        return new SendPayment(target(request),
-                Requests.feeLimitMsat(request.getFeeLimitSat(), request.getFeeLimitMsat()),
-                Duration.ofSeconds(Requests.within("timeout_seconds", timeout, 1, MAX_TIMEOUT_SECONDS)),
-                Requests.within("max_parts", Integer.toUnsignedLong(parts), 1, MAX_PARTS),
-                Requests.optionalInt("cltv_limit", request.getCltvLimit(), Integer.MAX_VALUE),
+        // lnd's clients send "no limit" as the largest number there is.
+        int cltvLimit = Requests.optionalInt("cltv_limit", request.getCltvLimit(), Integer.MAX_VALUE)
+                .orElse(Integer.MAX_VALUE);
+        Limits limits = new Limits(Requests.feeLimitMsat(request.getFeeLimitSat(), request.getFeeLimitMsat()),
+                Math.min(cltvLimit, Limits.MAX_CLTV_EXPIRY_DELTA),
+                1000L * Requests.within("timeout_seconds", timeout, 1, MAX_TIMEOUT_SECONDS),
                 request.getOutgoingChanIdsList().stream().map(ShortChannelId::new).toList(),
-                !request.getNoInflightUpdates(), request.getAllowSelfPayment(), lastHop(request),
-                records(request.getDestCustomRecordsMap()), request.getMaxShardSizeMsat() <= 0 ? Long.MAX_VALUE
-                        : request.getMaxShardSizeMsat());
+                Math.min(Requests.within("max_parts", Integer.toUnsignedLong(parts), 1, MAX_PARTS),
+                        PaymentOrder.MAX_PARTS),
+                RouteMessages.lastHop(request.getLastHopPubkey()),
+                request.getMaxShardSizeMsat() <= 0 ? Long.MAX_VALUE : request.getMaxShardSizeMsat());
+        return new PaymentCalls.Options(limits, records(request.getDestCustomRecordsMap()),
+                request.getAllowSelfPayment());
     }
 
     static Map<Long, Bytes> records(Map<Long, ByteString> custom) {
@@ -96,131 +96,80 @@ public final class PaymentMessages {
         return records;
     }
 
-    private static Optional<PublicKey> lastHop(SendPaymentRequest request) {
-        return request.getLastHopPubkey().isEmpty() ? Optional.empty()
-                : Optional.of(Requests.publicKey("last_hop_pubkey", request.getLastHopPubkey()));
+    /** Of a payment without an invoice. */
+    static PaymentCalls.Payee payee(SendPaymentRequest request, long amountMsat) {
+        return new PaymentCalls.Payee(Requests.publicKey("dest", request.getDest()),
+                Requests.bytes32("payment_hash", request.getPaymentHash()), amountMsat,
+                RouteMessages.finalDelta(request.getFinalCltvDelta()),
+                Requests.optional32("payment_addr", request.getPaymentAddr()),
+                RouteMessages.routingHints(request.getRouteHintsList()));
     }
 
-    private static PaymentTarget target(SendPaymentRequest request) {
-        long amountMsat = Requests.amountMsat("amt", request.getAmt(), request.getAmtMsat());
-        if (request.getPaymentRequest().isEmpty()) {
-            int cltv = request.getFinalCltvDelta() == 0 ? DEFAULT_FINAL_CLTV_DELTA : request.getFinalCltvDelta();
-            return new PaymentTarget.ToNode(Requests.publicKey("dest", request.getDest()),
-                    Requests.bytes32("payment_hash", request.getPaymentHash()), amountMsat,
-                    Requests.within("final_cltv_delta", cltv, 1, 2016),
-                    Requests.optional32("payment_addr", request.getPaymentAddr()),
-                    Requests.routeHints(request.getRouteHintsList()));
-        }
-        if (!request.getDest().isEmpty() || !request.getPaymentHash().isEmpty() || request.getFinalCltvDelta() != 0
-                || !request.getPaymentAddr().isEmpty() || request.getRouteHintsCount() > 0) {
-            throw Requests.invalid("dest, payment_hash, final_cltv_delta, payment_addr and route_hints cannot appear"
-                    + " together with payment_request, which says them all");
-        }
-        return new PaymentTarget.ToInvoice(request.getPaymentRequest(), amountMsat);
-    }
-
-    static QueryRoutes toQuery(QueryRoutesRequest request) {
-        Requests.refuse(request, "source_pub_key");
-        long amountMsat = Requests.amountMsat("amt", request.getAmt(), request.getAmtMsat());
-        int cltv = request.getFinalCltvDelta() == 0 ? DEFAULT_FINAL_CLTV_DELTA : request.getFinalCltvDelta();
-        return new QueryRoutes(Requests.publicKey("pub_key", request.getPubKey()), amountMsat,
-                Requests.within("final_cltv_delta", cltv, 1, 2016), feeLimitMsat(request.getFeeLimit(), amountMsat),
-                Requests.routeHints(request.getRouteHintsList()), RouteMessages.wishes(request));
-    }
-
-    private static long feeLimitMsat(FeeLimit limit, long amountMsat) {
-        return switch (limit.getLimitCase()) {
-            case FIXED -> Requests.feeLimitMsat(limit.getFixed(), 0);
-            case FIXED_MSAT -> Requests.feeLimitMsat(0, limit.getFixedMsat());
-            case PERCENT -> amountMsat / 100 * Requests.within("percent", limit.getPercent(), 0, 100);
-            case LIMIT_NOT_SET -> RouteLimits.defaultFeeMsat(amountMsat);
-        };
-    }
-
-    static Payment payment(lnhub.actors.api.Payment payment) {
-        var message = Payment.newBuilder().setPaymentHash(payment.paymentHash().toHex())
-                .setValue(payment.amountMsat() / 1000).setValueSat(payment.amountMsat() / 1000)
-                .setValueMsat(payment.amountMsat()).setCreationDate(payment.created().getEpochSecond())
-                .setCreationTimeNs(Messages.nanos(payment.created()))
-                .setFee(payment.feeMsat() / 1000).setFeeSat(payment.feeMsat() / 1000).setFeeMsat(payment.feeMsat())
-                .setPaymentPreimage(payment.preimage().map(p -> p.toHex()).orElse("0".repeat(64)))
-                .setPaymentRequest(payment.paymentRequest().orElse("")).setStatus(status(payment.status()))
-                .setFailureReason(reason(payment.failure())).setPaymentIndex(payment.index());
-        payment.attempts().forEach(attempt -> message.addHtlcs(attempt(attempt, payment)));
-        return message.build();
-    }
-
-    private static Payment.PaymentStatus status(PaymentStatus status) {
-        return switch (status) {
-            case INITIATED -> Payment.PaymentStatus.INITIATED;
-            case IN_FLIGHT -> Payment.PaymentStatus.IN_FLIGHT;
-            case SUCCEEDED -> Payment.PaymentStatus.SUCCEEDED;
-            case FAILED -> Payment.PaymentStatus.FAILED;
-        };
-    }
-
-    private static PaymentFailureReason reason(PaymentFailure failure) {
-        return switch (failure) {
-            case NONE -> PaymentFailureReason.FAILURE_REASON_NONE;
+    static Payment.Builder payment(Listed<PaymentView> listed) {
+        PaymentView payment = listed.view();
+        PaymentOrder order = payment.order();
+        long feeMsat = payment.feeMsat();
+        var message = Payment.newBuilder().setPaymentHash(order.paymentHash().toHex())
+                .setValue(order.amountMsat() / 1000).setValueSat(order.amountMsat() / 1000)
+                .setValueMsat(order.amountMsat()).setCreationDate(payment.startedAtMs() / 1000)
+                .setCreationTimeNs(payment.startedAtMs() * NANOS_PER_MS)
+                .setFee(feeMsat / 1000).setFeeSat(feeMsat / 1000).setFeeMsat(feeMsat)
+                .setPaymentPreimage(payment.preimage().orElse(Bytes32.ZEROES).toHex())
+                .setPaymentRequest(order.paymentRequest().orElse("")).setPaymentIndex(listed.number())
+                .setStatus(switch (payment.status()) {
+                    case IN_FLIGHT -> Payment.PaymentStatus.IN_FLIGHT;
+                    case SUCCEEDED -> Payment.PaymentStatus.SUCCEEDED;
+                    case FAILED -> Payment.PaymentStatus.FAILED;
+                });
+        payment.failure().ifPresent(failure -> message.setFailureReason(switch (failure) {
             case TIMEOUT -> PaymentFailureReason.FAILURE_REASON_TIMEOUT;
             case NO_ROUTE -> PaymentFailureReason.FAILURE_REASON_NO_ROUTE;
             case ERROR -> PaymentFailureReason.FAILURE_REASON_ERROR;
             case INCORRECT_PAYMENT_DETAILS -> PaymentFailureReason.FAILURE_REASON_INCORRECT_PAYMENT_DETAILS;
             case INSUFFICIENT_BALANCE -> PaymentFailureReason.FAILURE_REASON_INSUFFICIENT_BALANCE;
-            case CANCELED -> PaymentFailureReason.FAILURE_REASON_CANCELED;
-        };
+        }));
+        payment.attempts().forEach(attempt -> message.addHtlcs(attempt(attempt, payment)));
+        return message;
     }
 
-    static HTLCAttempt attempt(Attempt attempt, lnhub.actors.api.Payment payment) {
-        var message = HTLCAttempt.newBuilder().setAttemptId(attempt.id()).setStatus(status(attempt.status()))
-                .setRoute(route(attempt, payment)).setAttemptTimeNs(Messages.nanos(attempt.started()));
-        attempt.resolved().ifPresent(at -> message.setResolveTimeNs(Messages.nanos(at)));
-        attempt.failure().ifPresent(failure -> message.setFailure(failure(failure)));
-        if (attempt.status() == AttemptStatus.SUCCEEDED) {
-            payment.preimage().ifPresent(preimage -> message.setPreimage(Messages.bytes(preimage)));
+    static ListPaymentsResponse.Builder payments(List<Listed<PaymentView>> page, boolean omitHops) {
+        var response = ListPaymentsResponse.newBuilder();
+        for (Listed<PaymentView> listed : page) {
+            Payment.Builder payment = payment(listed);
+            if (omitHops) {
+                payment.getHtlcsBuilderList().forEach(attempt -> attempt.getRouteBuilder().clearHops());
+            }
+            response.addPayments(payment);
         }
-        return message.build();
+        if (!page.isEmpty()) {
+            response.setFirstIndexOffset(page.getFirst().number()).setLastIndexOffset(page.getLast().number());
+        }
+        return response;
     }
 
-    private static HTLCStatus status(AttemptStatus status) {
-        return switch (status) {
-            case IN_FLIGHT -> HTLCStatus.IN_FLIGHT;
-            case SUCCEEDED -> HTLCStatus.SUCCEEDED;
-            case FAILED -> HTLCStatus.FAILED;
-        };
+    static HTLCAttempt attempt(Attempt attempt, PaymentView payment) {
+        PaymentOrder order = payment.order();
+        Route.Builder route = RouteMessages.route(attempt.start().hops(), _ -> 0);
+        Hop.Builder last = RouteMessages.lastHop(route);
+        order.paymentSecret().ifPresent(secret -> last.setMppRecord(MPPRecord.newBuilder()
+                .setPaymentAddr(Messages.bytes(secret)).setTotalAmtMsat(order.amountMsat())));
+        order.records().forEach((type, value) -> last.putCustomRecords(type, Messages.bytes(value)));
+        var message = HTLCAttempt.newBuilder().setAttemptId(attempt.start().number()).setRoute(route)
+                .setStatus(HTLCStatus.IN_FLIGHT).setAttemptTimeNs(attempt.start().atMs() * NANOS_PER_MS);
+        attempt.end().ifPresent(end -> {
+            message.setResolveTimeNs(end.atMs() * NANOS_PER_MS);
+            switch (end) {
+                case AttemptFailed failed -> message.setStatus(HTLCStatus.FAILED).setFailure(Failure.newBuilder()
+                        .setCode(code(failed.code())).setFailureSourceIndex(failed.source()));
+                case PaymentSucceeded _ -> message.setStatus(HTLCStatus.SUCCEEDED)
+                        .setPreimage(payment.preimage().map(Messages::bytes).orElse(ByteString.EMPTY));
+            }
+        });
+        return message.build();
     }
 
     /** @param code of BOLT 4 */
     public static FailureCode code(int code) {
         return CODES.getOrDefault(code, FailureCode.UNKNOWN_FAILURE);
-    }
-
-    private static Failure failure(AttemptFailure failure) {
-        return Failure.newBuilder().setCode(code(failure.code()))
-                .setFailureSourceIndex(failure.sourceIndex()).build();
-    }
-
-    /** With what the onion tells the destination. */
-    private static Route route(Attempt attempt, lnhub.actors.api.Payment payment) {
-        Route.Builder route = route(attempt.route()).toBuilder();
-        var last = route.getHopsBuilder(route.getHopsCount() - 1);
-        payment.paymentSecret().ifPresent(secret -> last.setMppRecord(MPPRecord.newBuilder()
-                .setPaymentAddr(Messages.bytes(secret)).setTotalAmtMsat(payment.amountMsat())));
-        payment.records().forEach((type, value) -> last.putCustomRecords(type, Messages.bytes(value)));
-        return route.build();
-    }
-
-    static Route route(lnhub.actors.api.Route route) {
-        var message = Route.newBuilder().setTotalTimeLock(route.totalTimeLock())
-                .setTotalFees(route.totalFeesMsat() / 1000).setTotalFeesMsat(route.totalFeesMsat())
-                .setTotalAmt(route.totalAmountMsat() / 1000).setTotalAmtMsat(route.totalAmountMsat());
-        for (Hop hop : route.hops()) {
-            message.addHops(lnhub.ops.lnrpc.Hop.newBuilder().setChanId(hop.shortChannelId().value())
-                    .setChanCapacity(hop.capacitySat()).setAmtToForward(hop.amountToForwardMsat() / 1000)
-                    .setAmtToForwardMsat(hop.amountToForwardMsat()).setFee(hop.feeMsat() / 1000)
-                    .setFeeMsat(hop.feeMsat()).setExpiry(hop.expiry()).setPubKey(hop.nodeId().toHex())
-                    .setTlvPayload(true));
-        }
-        return message.build();
     }
 }

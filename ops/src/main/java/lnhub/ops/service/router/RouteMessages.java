@@ -3,111 +3,126 @@ package lnhub.ops.service.router;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.DecodedInvoice;
-import lnhub.actors.api.Payment;
-import lnhub.actors.api.QueryRoutes;
-import lnhub.actors.api.RoutingApi.BuildRoute;
-import lnhub.actors.api.RoutingApi.GivenRoute;
-import lnhub.actors.api.RoutingApi.OneWay;
-import lnhub.actors.api.RoutingApi.Pair;
-import lnhub.actors.api.RoutingApi.RoutedHtlc;
-import lnhub.actors.api.RoutingApi.Wishes;
+import lnhub.actors.payment.RouteHop;
+import lnhub.actors.rpc.RouteHints;
+import lnhub.actors.rpc.RouteQueries;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Requests;
-import lnhub.ops.lnrpc.HTLCAttempt;
+import lnhub.ops.lnrpc.FeeLimit;
 import lnhub.ops.lnrpc.Hop;
 import lnhub.ops.lnrpc.MPPRecord;
 import lnhub.ops.lnrpc.QueryRoutesRequest;
-import lnhub.ops.lnrpc.QueryRoutesResponse;
 import lnhub.ops.lnrpc.Route;
-import lnhub.ops.routerrpc.BuildRouteRequest;
-import lnhub.ops.routerrpc.BuildRouteResponse;
-import lnhub.ops.routerrpc.RouteFeeRequest;
-import lnhub.ops.routerrpc.RouteFeeResponse;
-import lnhub.ops.routerrpc.SendToRouteRequest;
+import lnhub.ops.lnrpc.RouteHint;
+import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.routing.path.NodePair;
+import lnhub.routing.path.RouteLimits;
 
-/** Routes that clients find, build and send over, in lnd's messages. */
-final class RouteMessages {
-    /** As lnd has it. */
-    private static final int DEFAULT_FINAL_CLTV_DELTA = 80;
-    /** Blocks that may be found while a payment is on its way. */
-    private static final int BLOCK_PADDING = 3;
+/** Routes and route hints in lnd's messages. */
+public final class RouteMessages {
+    /** As in lnd. LDK takes no keysend with less than 41 blocks. */
+    static final int DEFAULT_FINAL_CLTV_DELTA = 80;
 
     private RouteMessages() {
     }
 
-    static Wishes wishes(QueryRoutesRequest request) {
-        return new Wishes(
+    static int finalDelta(int wanted) {
+        return Requests.within("final_cltv_delta", wanted == 0 ? DEFAULT_FINAL_CLTV_DELTA : wanted, 1, 2016);
+    }
+
+    /** For an invoice or a payment, which limit their number and their length. */
+    public static List<RoutingHint> routingHints(List<RouteHint> hints) {
+        Refusals.within("the number of routing hints", hints.size(), 0, RouteHints.MAX);
+        return hints.stream().map(hint -> Refusals.read("routing hint", hops(hint), RoutingHint::new)).toList();
+    }
+
+    private static List<RoutingHint.Hop> hops(RouteHint hint) {
+        return hint.getHopHintsList().stream().map(hop -> new RoutingHint.Hop(
+                Requests.publicKey("node_id", hop.getNodeId()), new ShortChannelId(hop.getChanId()),
+                Integer.toUnsignedLong(hop.getFeeBaseMsat()),
+                Integer.toUnsignedLong(hop.getFeeProportionalMillionths()),
+                Requests.within("cltv_expiry_delta", Integer.toUnsignedLong(hop.getCltvExpiryDelta()), 0, 0xFFFF)))
+                .toList();
+    }
+
+    static RouteQueries.Query query(QueryRoutesRequest request) {
+        Requests.refuse(request, "source_pub_key");
+        long amountMsat = Requests.amountMsat("amt", request.getAmt(), request.getAmtMsat());
+        return new RouteQueries.Query(Requests.publicKey("pub_key", request.getPubKey()), amountMsat,
+                finalDelta(request.getFinalCltvDelta()), feeLimitMsat(request.getFeeLimit(), amountMsat),
+                request.getRouteHintsList().stream().map(RouteMessages::hops).toList(), restrictions(request));
+    }
+
+    private static long feeLimitMsat(FeeLimit limit, long amountMsat) {
+        return switch (limit.getLimitCase()) {
+            case FIXED -> Requests.feeLimitMsat(limit.getFixed(), 0);
+            case FIXED_MSAT -> Requests.feeLimitMsat(0, limit.getFixedMsat());
+            case PERCENT -> amountMsat / 100 * Requests.within("percent", limit.getPercent(), 0, 100);
+            case LIMIT_NOT_SET -> RouteLimits.defaultFeeMsat(amountMsat);
+        };
+    }
+
+    private static RouteQueries.Restrictions restrictions(QueryRoutesRequest request) {
+        return new RouteQueries.Restrictions(
                 request.getIgnoredNodesList().stream().map(node -> Requests.publicKey("ignored_nodes", node))
                         .collect(Collectors.toSet()),
-                request.getIgnoredPairsList().stream().map(pair -> new Pair(
+                request.getIgnoredPairsList().stream().map(pair -> new NodePair(
                         Requests.publicKey("ignored_pairs.from", pair.getFrom()),
                         Requests.publicKey("ignored_pairs.to", pair.getTo()))).collect(Collectors.toSet()),
-                request.getIgnoredEdgesList().stream().map(edge -> new OneWay(
+                request.getIgnoredEdgesList().stream().map(edge -> new RouteQueries.Edge(
                         new ShortChannelId(edge.getChannelId()), edge.getDirectionReverse()))
                         .collect(Collectors.toSet()),
-                request.getLastHopPubkey().isEmpty() ? Optional.empty()
-                        : Optional.of(Requests.publicKey("last_hop_pubkey", request.getLastHopPubkey())),
+                lastHop(request.getLastHopPubkey()),
                 Stream.concat(request.getOutgoingChanIdsList().stream(), Stream.of(request.getOutgoingChanId())
                         .filter(channel -> channel != 0)).map(ShortChannelId::new).toList(),
                 Requests.optionalInt("cltv_limit", Integer.toUnsignedLong(request.getCltvLimit()), Integer.MAX_VALUE));
     }
 
-    /** Clients send a route back as they got it, so what is for its destination is in there, as lnd has it. */
-    static QueryRoutesResponse found(List<lnhub.actors.api.Route> routes, Map<Long, ByteString> records) {
-        var response = QueryRoutesResponse.newBuilder();
-        for (lnhub.actors.api.Route route : routes) {
-            Route.Builder message = PaymentMessages.route(route).toBuilder();
-            message.getHopsBuilder(message.getHopsCount() - 1).putAllCustomRecords(records);
-            response.addRoutes(message);
+    static Optional<PublicKey> lastHop(ByteString pubkey) {
+        return pubkey.isEmpty() ? Optional.empty() : Optional.of(Requests.publicKey("last_hop_pubkey", pubkey));
+    }
+
+    /** lnd's hop says what it forwards, which is the next HTLC; the last one keeps its own. */
+    static Route.Builder route(List<RouteHop> htlcs, ToLongFunction<ShortChannelId> capacitySat) {
+        RouteHop first = htlcs.getFirst();
+        long feesMsat = first.amountMsat() - htlcs.getLast().amountMsat();
+        var route = Route.newBuilder().setTotalTimeLock((int) first.cltvExpiry())
+                .setTotalFees(feesMsat / 1000).setTotalFeesMsat(feesMsat)
+                .setTotalAmt(first.amountMsat() / 1000).setTotalAmtMsat(first.amountMsat());
+        for (int i = 0; i < htlcs.size(); i++) {
+            RouteHop htlc = htlcs.get(i);
+            RouteHop next = htlcs.get(Math.min(i + 1, htlcs.size() - 1));
+            long feeMsat = htlc.amountMsat() - next.amountMsat();
+            route.addHops(Hop.newBuilder().setChanId(htlc.shortChannelId().value()).setPubKey(htlc.nodeId().toHex())
+                    .setChanCapacity(capacitySat.applyAsLong(htlc.shortChannelId()))
+                    .setAmtToForward(next.amountMsat() / 1000).setAmtToForwardMsat(next.amountMsat())
+                    .setFee(feeMsat / 1000).setFeeMsat(feeMsat).setExpiry((int) next.cltvExpiry()).setTlvPayload(true));
         }
-        return response.build();
+        return route;
     }
 
-    static BuildRoute toBuild(BuildRouteRequest request) {
-        Requests.refuse(request, "first_hop_custom_records");
-        if (request.getAmtMsat() == 0) {
-            throw Requests.invalid("amt_msat must be given: this node does not look for the least amount");
-        }
-        return new BuildRoute(Requests.amountMsat("amt_msat", 0, request.getAmtMsat()),
-                finalDelta(request.getFinalCltvDelta()), request.getOutgoingChanId() == 0 ? Optional.empty()
-                        : Optional.of(new ShortChannelId(request.getOutgoingChanId())),
-                request.getHopPubkeysList().stream().map(node -> Requests.publicKey("hop_pubkeys", node)).toList());
+    static Hop.Builder lastHop(Route.Builder route) {
+        return route.getHopsBuilder(route.getHopsCount() - 1);
     }
 
-    private static int finalDelta(int wanted) {
-        return Requests.within("final_cltv_delta", wanted == 0 ? DEFAULT_FINAL_CLTV_DELTA : wanted, 1, 2016);
-    }
-
-    /** @param paymentAddress what the destination will know the payment by; may be empty */
-    static BuildRouteResponse built(lnhub.actors.api.Route route, ByteString paymentAddress) {
-        Route.Builder message = PaymentMessages.route(route).toBuilder();
-        if (!paymentAddress.isEmpty()) {
-            message.getHopsBuilder(message.getHopsCount() - 1).setMppRecord(MPPRecord.newBuilder()
-                    .setPaymentAddr(paymentAddress).setTotalAmtMsat(route.hops().getLast().amountToForwardMsat()));
-        }
-        return BuildRouteResponse.newBuilder().setRoute(message).build();
-    }
-
-    /** A hop says what it sends on: the HTLC that it gets itself is told by the one before, or by the route. */
-    static GivenRoute toSend(SendToRouteRequest request) {
-        Requests.refuse(request, "first_hop_custom_records");
-        Route route = request.getRoute();
+    /** The inverse of {@link #route}. */
+    static List<RouteHop> htlcs(Route route) {
         Requests.refuse(route);
-        List<RoutedHtlc> htlcs = new ArrayList<>();
+        List<RouteHop> htlcs = new ArrayList<>();
         long amountMsat = Requests.amountMsat("route.total_amt_msat", 0, route.getTotalAmtMsat());
         long expiry = Integer.toUnsignedLong(route.getTotalTimeLock());
         for (Hop hop : route.getHopsList()) {
             if (htlcs.size() < route.getHopsCount() - 1) {
                 Requests.refuse(hop, "custom_records");
             }
-            htlcs.add(new RoutedHtlc(Requests.publicKey("route.hops.pub_key", hop.getPubKey()),
+            htlcs.add(new RouteHop(Requests.publicKey("route.hops.pub_key", hop.getPubKey()),
                     new ShortChannelId(hop.getChanId()), amountMsat, expiry));
             amountMsat = hop.getAmtToForwardMsat();
             expiry = Integer.toUnsignedLong(hop.getExpiry());
@@ -115,14 +130,11 @@ final class RouteMessages {
         if (htlcs.isEmpty()) {
             throw Requests.invalid("route.hops must have at least one hop");
         }
-        Hop last = route.getHopsList().getLast();
-        Requests.refuse(last);
-        return new GivenRoute(Requests.bytes32("payment_hash", request.getPaymentHash()),
-                paymentSecret(last, htlcs.getLast().amountMsat()), htlcs,
-                PaymentMessages.records(last.getCustomRecordsMap()));
+        Requests.refuse(route.getHopsList().getLast());
+        return htlcs;
     }
 
-    private static Optional<Bytes32> paymentSecret(Hop last, long amountMsat) {
+    static Optional<Bytes32> paymentSecret(Hop last, long amountMsat) {
         if (!last.hasMppRecord()) {
             return Optional.empty();
         }
@@ -132,39 +144,5 @@ final class RouteMessages {
                     + " msat: payments in parts are made by SendPaymentV2");
         }
         return Requests.optional32("mpp_record.payment_addr", record.getPaymentAddr());
-    }
-
-    static HTLCAttempt sent(Payment payment) {
-        return PaymentMessages.attempt(payment.attempts().getLast(), payment);
-    }
-
-    /** A fee as high as the amount is fine. */
-    static QueryRoutes toEstimate(RouteFeeRequest request) {
-        Requests.refuse(request);
-        if (request.getAmtSat() <= 0) {
-            throw Requests.invalid("amt_sat must be greater than 0");
-        }
-        long amountMsat = Requests.amountMsat("amt_sat", request.getAmtSat(), 0);
-        return new QueryRoutes(Requests.publicKey("dest", request.getDest()), amountMsat, DEFAULT_FINAL_CLTV_DELTA,
-                amountMsat, List.of(), leaving(request));
-    }
-
-    static QueryRoutes toEstimate(RouteFeeRequest request, DecodedInvoice invoice) {
-        if (invoice.amountMsat() == 0) {
-            throw Requests.invalid("payment_request must have an amount");
-        }
-        return new QueryRoutes(invoice.destination(), invoice.amountMsat(), invoice.finalCltvExpiryDelta(),
-                invoice.amountMsat(), invoice.routeHints(), leaving(request));
-    }
-
-    private static Wishes leaving(RouteFeeRequest request) {
-        return new Wishes(Wishes.NONE.ignoredNodes(), Wishes.NONE.ignoredPairs(), Wishes.NONE.ignoredChannels(),
-                Optional.empty(), request.getOutgoingChanIdsList().stream().map(ShortChannelId::new).toList(),
-                OptionalInt.empty());
-    }
-
-    static RouteFeeResponse estimated(lnhub.actors.api.Route route) {
-        return RouteFeeResponse.newBuilder().setRoutingFeeMsat(route.totalFeesMsat())
-                .setTimeLockDelay(route.totalTimeLock() + BLOCK_PADDING).build();
     }
 }

@@ -1,66 +1,108 @@
 package lnhub.ops.service.router;
 
-import io.grpc.stub.StreamObserver;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.Route;
-import lnhub.actors.api.RoutingApi;
 import lnhub.actors.rpc.InvoiceCalls;
 import lnhub.actors.rpc.RouteQueries;
-import lnhub.ops.api.Answers;
+import lnhub.actors.rpc.RouteQueries.Query;
+import lnhub.actors.rpc.RouteQueries.Restrictions;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
 import lnhub.ops.lnrpc.LightningGrpc;
+import lnhub.ops.lnrpc.MPPRecord;
 import lnhub.ops.lnrpc.QueryRoutesRequest;
 import lnhub.ops.lnrpc.QueryRoutesResponse;
+import lnhub.ops.lnrpc.Route;
 import lnhub.ops.routerrpc.BuildRouteRequest;
 import lnhub.ops.routerrpc.BuildRouteResponse;
 import lnhub.ops.routerrpc.RouteFeeRequest;
 import lnhub.ops.routerrpc.RouteFeeResponse;
 import lnhub.ops.routerrpc.RouterGrpc;
+import lnhub.protocol.invoice.Invoice;
+import lnhub.protocol.invoice.RoutingHint;
+import lnhub.protocol.units.ShortChannelId;
 
 /** Finds and builds routes. */
 public final class RouteService implements RpcService {
+    /** Blocks that may be found while a payment is in flight. */
+    private static final int BLOCK_PADDING = 3;
+
     private final InvoiceCalls invoices;
     private final RouteQueries routes;
-    private final RoutingApi routing;
 
-    public RouteService(InvoiceCalls invoices, RouteQueries routes, RoutingApi routing) {
+    public RouteService(InvoiceCalls invoices, RouteQueries routes) {
         this.invoices = invoices;
         this.routes = routes;
-        this.routing = routing;
     }
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(LightningGrpc.getQueryRoutesMethod(), this::queryRoutes);
-        rpcs.streaming(RouterGrpc.getBuildRouteMethod(), this::buildRoute);
-        rpcs.streaming(RouterGrpc.getEstimateRouteFeeMethod(), this::estimateRouteFee);
+        rpcs.unary(LightningGrpc.getQueryRoutesMethod(), this::queryRoutes);
+        rpcs.unary(RouterGrpc.getBuildRouteMethod(), this::buildRoute);
+        rpcs.unary(RouterGrpc.getEstimateRouteFeeMethod(), this::estimateRouteFee);
     }
 
-    private void queryRoutes(QueryRoutesRequest request, StreamObserver<QueryRoutesResponse> caller) {
-        Answers.one(caller, () -> routes.find(PaymentMessages.toQuery(request)),
-                routes -> RouteMessages.found(routes, request.getDestCustomRecordsMap()));
+    /** Clients send a route back as they got it, so it has the records for the destination, as in lnd. */
+    private CompletionStage<QueryRoutesResponse> queryRoutes(QueryRoutesRequest request) {
+        return routes.find(RouteMessages.query(request)).thenApply(htlcs -> {
+            Route.Builder route = RouteMessages.route(htlcs, routes::capacitySat);
+            RouteMessages.lastHop(route).putAllCustomRecords(request.getDestCustomRecordsMap());
+            return QueryRoutesResponse.newBuilder().addRoutes(route).build();
+        });
     }
 
-    private void buildRoute(BuildRouteRequest request, StreamObserver<BuildRouteResponse> caller) {
-        Answers.one(caller, () -> routing.build(RouteMessages.toBuild(request)),
-                route -> RouteMessages.built(route, request.getPaymentAddr()));
+    private CompletionStage<BuildRouteResponse> buildRoute(BuildRouteRequest request) {
+        Requests.refuse(request, "first_hop_custom_records");
+        if (request.getAmtMsat() == 0) {
+            throw Requests.invalid("amt_msat must be given: this node does not look for the least amount");
+        }
+        long amountMsat = Requests.amountMsat("amt_msat", 0, request.getAmtMsat());
+        return routes.build(
+                request.getHopPubkeysList().stream().map(node -> Requests.publicKey("hop_pubkeys", node)).toList(),
+                Optional.of(request.getOutgoingChanId()).filter(channel -> channel != 0).map(ShortChannelId::new),
+                amountMsat, RouteMessages.finalDelta(request.getFinalCltvDelta())).thenApply(htlcs -> {
+                    Route.Builder route = RouteMessages.route(htlcs, routes::capacitySat);
+                    if (!request.getPaymentAddr().isEmpty()) {
+                        RouteMessages.lastHop(route).setMppRecord(MPPRecord.newBuilder()
+                                .setPaymentAddr(request.getPaymentAddr()).setTotalAmtMsat(amountMsat));
+                    }
+                    return BuildRouteResponse.newBuilder().setRoute(route).build();
+                });
     }
 
-    /** By the graph alone: no payment is made up to try the route. */
-    private void estimateRouteFee(RouteFeeRequest request, StreamObserver<RouteFeeResponse> caller) {
-        Answers.one(caller, () -> estimate(request), routes -> RouteMessages.estimated(routes.getFirst()));
-    }
-
-    private CompletionStage<List<Route>> estimate(RouteFeeRequest request) {
+    /** By the graph alone, without a probe. A fee as high as the amount is fine. */
+    private CompletionStage<RouteFeeResponse> estimateRouteFee(RouteFeeRequest request) {
         if (request.getDest().isEmpty() == request.getPaymentRequest().isEmpty()) {
             throw Requests.invalid("specify either a destination or an invoice");
         }
-        return request.getPaymentRequest().isEmpty() ? routes.find(RouteMessages.toEstimate(request))
-                : CompletableFuture.completedStage(invoices.decode(request.getPaymentRequest())).thenCompose(invoice ->
-                        routes.find(RouteMessages.toEstimate(request, invoice)));
+        Restrictions leaving = Restrictions.leavingBy(
+                request.getOutgoingChanIdsList().stream().map(ShortChannelId::new).toList());
+        return routes.find(request.getPaymentRequest().isEmpty() ? toNode(request, leaving)
+                : toInvoice(invoices.decode(request.getPaymentRequest()), leaving)).thenApply(htlcs ->
+                        RouteFeeResponse.newBuilder().setTimeLockDelay(htlcs.getFirst().cltvExpiry() + BLOCK_PADDING)
+                                .setRoutingFeeMsat(htlcs.getFirst().amountMsat() - htlcs.getLast().amountMsat())
+                                .build());
+    }
+
+    private static Query toNode(RouteFeeRequest request, Restrictions leaving) {
+        Requests.refuse(request);
+        if (request.getAmtSat() <= 0) {
+            throw Requests.invalid("amt_sat must be greater than 0");
+        }
+        long amountMsat = Requests.amountMsat("amt_sat", request.getAmtSat(), 0);
+        return new Query(Requests.publicKey("dest", request.getDest()), amountMsat,
+                RouteMessages.DEFAULT_FINAL_CLTV_DELTA, amountMsat, List.of(), leaving);
+    }
+
+    private static Query toInvoice(Invoice invoice, Restrictions leaving) {
+        long amountMsat = invoice.amountMsat().orElse(0);
+        if (amountMsat == 0) {
+            throw Requests.invalid("payment_request must have an amount");
+        }
+        return new Query(invoice.payee(), amountMsat,
+                (int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE), amountMsat,
+                invoice.routingHints().stream().map(RoutingHint::hops).toList(), leaving);
     }
 }

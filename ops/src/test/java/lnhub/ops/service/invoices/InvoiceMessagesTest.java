@@ -3,20 +3,21 @@ package lnhub.ops.service.invoices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.api.DecodedInvoice;
+import java.util.OptionalLong;
 import lnhub.actors.rpc.TestStates;
 import lnhub.ops.lnrpc.BlindedHop;
 import lnhub.ops.lnrpc.BlindedPaymentPath;
 import lnhub.protocol.blinding.BlindedPath;
 import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.invoice.Invoice;
+import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,9 +32,9 @@ class InvoiceMessagesTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void aDecodedInvoiceShowsItsBlindedPaths(int paths) {
-        DecodedInvoice invoice = new DecodedInvoice(TestStates.PEER, TestStates.bytes32(1), 1, Instant.EPOCH,
-                Duration.ZERO, "", Optional.empty(), Optional.empty(), 18, List.of(), Optional.empty(), Features.EMPTY,
-                Collections.nCopies(paths, PATH));
+        Invoice invoice = new Invoice(InvoiceNetwork.REGTEST, OptionalLong.of(1), 0, TestStates.bytes32(1),
+                Bytes32.ZEROES, Optional.of(""), Optional.empty(), 60, 18, List.of(), List.of(), Features.EMPTY,
+                Optional.empty(), PEER, Collections.nCopies(paths, PATH));
         ByteString peer = ByteString.copyFrom(TestStates.PEER.toArray());
         BlindedPaymentPath.Builder shown = BlindedPaymentPath.newBuilder().setBaseFeeMsat(1).setProportionalFeeRate(2)
                 .setTotalCltvDelta(3).setHtlcMinMsat(4).setHtlcMaxMsat(5);

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class LedgerMessagesTest {
     @Test
     void aPageHasAHundredByDefaultAndAtMostWhatTheManualStates() throws IOException {
-        assertThat(LedgerMessages.pages(ListPaymentsRequest.getDefaultInstance()).limit()).isEqualTo(100);
-        int most = LedgerMessages.pages(ListInvoiceRequest.newBuilder().setNumMaxInvoices(1L << 40).build()).limit();
+        assertThat(LedgerMessages.query(ListPaymentsRequest.getDefaultInstance()).limit()).isEqualTo(100);
+        int most = LedgerMessages.query(ListInvoiceRequest.newBuilder().setNumMaxInvoices(1L << 40).build()).limit();
         assertThat(Files.readString(Path.of("guide/api.md")))
                 .contains(String.format(Locale.US, "exceeds %,d invoices or payments", most));
     }

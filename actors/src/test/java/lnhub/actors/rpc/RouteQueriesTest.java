@@ -6,30 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import lnhub.actors.api.GraphChange;
-import lnhub.actors.api.Hop;
-import lnhub.actors.api.Payment;
-import lnhub.actors.api.PaymentFailure;
-import lnhub.actors.api.PaymentStatus;
 import lnhub.actors.api.PolicyUpdate;
-import lnhub.actors.api.QueryRoutes;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.Route;
-import lnhub.actors.api.RoutingApi.BuildRoute;
-import lnhub.actors.api.RoutingApi.GivenRoute;
-import lnhub.actors.api.RoutingApi.OneWay;
-import lnhub.actors.api.RoutingApi.Pair;
-import lnhub.actors.api.RoutingApi.RoutedHtlc;
-import lnhub.actors.api.RoutingApi.Wishes;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.payment.RouteHop;
 import lnhub.actors.payment.TestChannels;
-import lnhub.actors.services.PaymentApi;
+import lnhub.actors.rpc.RouteQueries.Edge;
+import lnhub.actors.rpc.RouteQueries.Query;
+import lnhub.actors.rpc.RouteQueries.Restrictions;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.units.Bytes;
@@ -42,6 +32,7 @@ import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Graph;
 import lnhub.routing.graph.UpdateBudget;
+import lnhub.routing.path.NodePair;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -53,10 +44,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** We have two channels with a peer, who has one with the shop, and one with a detour to it. */
 @Timeout(120)
-class RoutingCallsTest {
+class RouteQueriesTest {
     private static final long AMOUNT = 5_000_000;
     private static final int DELTA = 40;
-    private static final Map<Long, Bytes> RECORDS = Map.of(70_001L, Bytes.fromHex("07"));
     private static final PublicKey SHOP = TestStates.key(7);
     private static final PublicKey DETOUR = TestStates.key(8);
     private static final ShortChannelId TO_SHOP = ShortChannelId.of(400, 1, 0);
@@ -99,16 +89,16 @@ class RoutingCallsTest {
         return channel;
     }
 
-    private CompletionStage<List<Route>> find(PublicKey to, Wishes wishes) {
-        return hub.routes.find(new QueryRoutes(to, AMOUNT, DELTA, 10_000, List.of(), wishes));
+    private CompletionStage<List<RouteHop>> find(PublicKey to, Restrictions rules) {
+        return new RouteQueries(hub.services).find(new Query(to, AMOUNT, DELTA, 10_000, List.of(), rules));
     }
 
-    private List<ShortChannelId> way(PublicKey to, Wishes wishes) throws Exception {
-        return TestHub.get(find(to, wishes)).getFirst().hops().stream().map(Hop::shortChannelId).toList();
+    private List<ShortChannelId> way(PublicKey to, Restrictions rules) throws Exception {
+        return TestHub.get(find(to, rules)).stream().map(RouteHop::shortChannelId).toList();
     }
 
-    private static Wishes wishes(Set<PublicKey> nodes, Set<Pair> pairs, Set<OneWay> channels, PublicKey last) {
-        return new Wishes(nodes, pairs, channels, Optional.ofNullable(last), List.of(TestStates.id(1)),
+    private static Restrictions rules(Set<PublicKey> nodes, Set<NodePair> pairs, Set<Edge> channels, PublicKey last) {
+        return new Restrictions(nodes, pairs, channels, Optional.ofNullable(last), List.of(TestStates.id(1)),
                 OptionalInt.empty());
     }
 
@@ -124,29 +114,29 @@ class RoutingCallsTest {
     void aRouteIsAsTheOperatorWantsIt() throws Exception {
         List<ShortChannelId> direct = List.of(TestStates.id(1), TO_SHOP);
         List<ShortChannelId> detour = List.of(TestStates.id(1), TO_DETOUR, DETOUR_TO_SHOP);
-        assertThat(way(SHOP, wishes(Set.of(), Set.of(), Set.of(), null))).isEqualTo(direct);
-        assertThat(way(SHOP, wishes(Set.of(), Set.of(), Set.of(), DETOUR))).isEqualTo(detour);
-        assertThat(way(SHOP, wishes(Set.of(), Set.of(new Pair(TestStates.PEER, SHOP)), Set.of(), null)))
+        assertThat(way(SHOP, rules(Set.of(), Set.of(), Set.of(), null))).isEqualTo(direct);
+        assertThat(way(SHOP, rules(Set.of(), Set.of(), Set.of(), DETOUR))).isEqualTo(detour);
+        assertThat(way(SHOP, rules(Set.of(), Set.of(new NodePair(TestStates.PEER, SHOP)), Set.of(), null)))
                 .isEqualTo(detour);
         boolean fromSecond = TestStates.PEER.compareTo(SHOP) > 0;
-        assertThat(way(SHOP, wishes(Set.of(), Set.of(), Set.of(new OneWay(TO_SHOP, fromSecond)), null)))
+        assertThat(way(SHOP, rules(Set.of(), Set.of(), Set.of(new Edge(TO_SHOP, fromSecond)), null)))
                 .isEqualTo(detour);
-        assertThat(way(SHOP, wishes(Set.of(), Set.of(), Set.of(new OneWay(TO_SHOP, !fromSecond)), null)))
+        assertThat(way(SHOP, rules(Set.of(), Set.of(), Set.of(new Edge(TO_SHOP, !fromSecond)), null)))
                 .as("the other way").isEqualTo(direct);
-        assertRefused(() -> find(SHOP, wishes(Set.of(DETOUR), Set.of(new Pair(TestStates.PEER, SHOP)), Set.of(), null)),
-                Refused.Code.NOT_FOUND, "unable to find a path to destination");
-        assertRefused(() -> find(SHOP, wishes(Set.of(), Set.of(new Pair(TestStates.NODE, TestStates.PEER)), Set.of(),
+        assertRefused(() -> find(SHOP, rules(Set.of(DETOUR), Set.of(new NodePair(TestStates.PEER, SHOP)), Set.of(),
+                null)), Refused.Code.NOT_FOUND, "unable to find a path to destination");
+        assertRefused(() -> find(SHOP, rules(Set.of(), Set.of(new NodePair(TestStates.NODE, TestStates.PEER)), Set.of(),
                 null)),
                 Refused.Code.NOT_FOUND, "unable to find a path to destination");
     }
 
-    private static Wishes within(int blocks) {
-        return new Wishes(Set.of(), Set.of(), Set.of(), Optional.empty(), List.of(), OptionalInt.of(blocks));
+    private static Restrictions within(int blocks) {
+        return new Restrictions(Set.of(), Set.of(), Set.of(), Optional.empty(), List.of(), OptionalInt.of(blocks));
     }
 
     @Test
     void aRouteLocksMoneyForNoLongerThanAllowed() throws Exception {
-        assertThat(TestHub.get(find(SHOP, within(2 * DELTA))).getFirst().totalTimeLock())
+        assertThat(TestHub.get(find(SHOP, within(2 * DELTA))).getFirst().cltvExpiry())
                 .isEqualTo(FakeChain.HEIGHT + 2 * DELTA);
         assertRefused(() -> find(SHOP, within(2 * DELTA - 1)), Refused.Code.NOT_FOUND, "unable to find a path");
         assertRefused(() -> find(SHOP, within(DELTA - 1)), Refused.Code.INVALID_ARGUMENT, "at least the final");
@@ -155,58 +145,39 @@ class RoutingCallsTest {
     /** What operators call rebalancing. */
     @Test
     void aRouteLeadsBackToUs() throws Exception {
-        assertThat(way(TestStates.NODE, wishes(Set.of(), Set.of(), Set.of(), TestStates.PEER)))
+        assertThat(way(TestStates.NODE, rules(Set.of(), Set.of(), Set.of(), TestStates.PEER)))
                 .containsExactly(TestStates.id(1), TestStates.id(2));
-        assertRefused(() -> find(TestStates.NODE, Wishes.NONE), Refused.Code.INVALID_ARGUMENT, "last_hop_pubkey");
+        assertRefused(() -> find(TestStates.NODE, Restrictions.leavingBy(List.of())), Refused.Code.INVALID_ARGUMENT,
+                "last_hop_pubkey");
     }
 
-    private CompletionStage<Route> build(PublicKey... nodes) {
-        return hub.routing.build(new BuildRoute(AMOUNT, DELTA, Optional.of(TestStates.id(2)), List.of(nodes)));
+    private CompletionStage<List<RouteHop>> build(PublicKey... nodes) {
+        return new RouteQueries(hub.services).build(List.of(nodes), Optional.of(TestStates.id(2)), AMOUNT, DELTA);
+    }
+
+    private static long feeMsat(CompletionStage<List<RouteHop>> route) throws Exception {
+        return TestHub.get(route).getFirst().amountMsat() - AMOUNT;
+    }
+
+    @Test
+    void anUnannouncedChannelOfOursIsARoute() throws Exception {
+        hub.graph.set(Graph.EMPTY);
+
+        assertThat(TestHub.get(find(TestStates.PEER, Restrictions.leavingBy(List.of(TestStates.id(1))))))
+                .containsExactly(new RouteHop(TestStates.PEER, TestStates.id(1), AMOUNT, FakeChain.HEIGHT + DELTA));
+        assertThat(new RouteQueries(hub.services).capacitySat(TestStates.id(1))).isEqualTo(TestStates.CAPACITY_SAT);
     }
 
     @Test
     void aRouteIsBuiltOverGivenNodes() throws Exception {
-        Route route = TestHub.get(build(TestStates.PEER, DETOUR, SHOP));
         int end = FakeChain.HEIGHT + DELTA;
-        assertThat(route.hops()).containsExactly(
-                new Hop(TestStates.id(2), TestStates.PEER, 1_000_000, AMOUNT + 100, 500, end + DELTA),
-                new Hop(TO_DETOUR, DETOUR, 1_000_000, AMOUNT, 100, end),
-                new Hop(DETOUR_TO_SHOP, SHOP, 1_000_000, AMOUNT, 0, end));
-        assertThat(route.totalAmountMsat()).isEqualTo(AMOUNT + 600);
-        assertThat(route.totalTimeLock()).isEqualTo(end + 2 * DELTA);
-        assertThat(TestHub.get(build(TestStates.PEER, TestStates.NODE)).totalFeesMsat()).isEqualTo(300);
+        assertThat(TestHub.get(build(TestStates.PEER, DETOUR, SHOP))).containsExactly(
+                new RouteHop(TestStates.PEER, TestStates.id(2), AMOUNT + 600, end + 2 * DELTA),
+                new RouteHop(DETOUR, TO_DETOUR, AMOUNT + 100, end + DELTA),
+                new RouteHop(SHOP, DETOUR_TO_SHOP, AMOUNT, end));
+        assertThat(feeMsat(build(TestStates.PEER, TestStates.NODE))).isEqualTo(300);
         assertRefused(() -> build(DETOUR, SHOP), Refused.Code.NOT_FOUND, "no channel of ours to " + DETOUR);
         assertRefused(() -> build(TestStates.PEER, TestStates.key(9)), Refused.Code.NOT_FOUND, "no public channel");
-    }
-
-    private static Payment payment(PaymentStatus status) {
-        return new Payment(TestStates.HASH, Optional.empty(), Optional.empty(), AMOUNT, 0, status,
-                PaymentFailure.NO_ROUTE, TestHub.NOW, 0, List.of(), Optional.empty(), Map.of());
-    }
-
-    @Test
-    void aPaymentGoesOverAGivenRouteAndNoOther() {
-        List<RoutedHtlc> htlcs = List.of(
-                new RoutedHtlc(TestStates.PEER, TestStates.id(1), AMOUNT + 1_000, FakeChain.HEIGHT + 80),
-                new RoutedHtlc(SHOP, TO_SHOP, AMOUNT, FakeChain.HEIGHT + 40));
-        CompletionStage<Payment> sent = hub.routing.sendOver(
-                new GivenRoute(TestStates.HASH, Optional.of(TestStates.PREIMAGE), htlcs, RECORDS));
-        assertThat(hub.payments.routes).containsExactly(htlcs);
-        PaymentApi.Order order = hub.payments.orders.getFirst();
-        assertThat(order.destination()).isEqualTo(SHOP);
-        assertThat(order.maxFeeMsat()).isEqualTo(1_000);
-        assertThat(order.records()).isEqualTo(RECORDS);
-        hub.payments.updates.next(payment(PaymentStatus.IN_FLIGHT));
-        assertThat(sent.toCompletableFuture()).isNotDone();
-        hub.payments.updates.next(payment(PaymentStatus.FAILED));
-        hub.payments.updates.completed();
-        assertRefused(() -> sent, Refused.Code.FAILED_PRECONDITION, "failed before it began");
-        CompletionStage<Payment> astray = hub.routing.sendOver(new GivenRoute(TestStates.HASH, Optional.empty(),
-                List.of(new RoutedHtlc(SHOP, TO_SHOP, AMOUNT, FakeChain.HEIGHT + 40)), Map.of()));
-        hub.payments.updates.next(payment(PaymentStatus.FAILED));
-        assertRefused(() -> astray, Refused.Code.FAILED_PRECONDITION, "cannot be used now");
-        assertThatThrownBy(() -> hub.routing.sendOver(new GivenRoute(TestStates.HASH, Optional.empty(), htlcs,
-                Map.of(8L, Bytes.EMPTY)))).hasMessageContaining("types of custom records begin with 65536");
     }
 
     @Tag("ci")
@@ -260,15 +231,14 @@ class RoutingCallsTest {
                 .with(TestChannels.between(TestStates.id(9), TestStates.PEER, DETOUR, 500,
                         new InboundFee(ofParallel, 0))));
 
-        assertThat(TestHub.get(find(SHOP, wishes(Set.of(), Set.of(), Set.of(), null))).getFirst().totalFeesMsat())
-                .isEqualTo(feeMsat);
-        assertThat(TestHub.get(hub.routing.build(new BuildRoute(AMOUNT, DELTA, Optional.of(TestStates.id(1)),
-                List.of(TestStates.PEER, DETOUR, SHOP)))).totalFeesMsat()).isEqualTo(feeMsat);
+        assertThat(feeMsat(find(SHOP, rules(Set.of(), Set.of(), Set.of(), null)))).isEqualTo(feeMsat);
+        assertThat(feeMsat(new RouteQueries(hub.services).build(List.of(TestStates.PEER, DETOUR, SHOP),
+                Optional.of(TestStates.id(1)), AMOUNT, DELTA))).isEqualTo(feeMsat);
     }
 
     @Test
     void aLastHopAloneGivesARouteBetweenTwoChannelsWithIt() throws Exception {
-        assertThat(way(TestStates.NODE, new Wishes(Set.of(), Set.of(), Set.of(), Optional.of(TestStates.PEER),
+        assertThat(way(TestStates.NODE, new Restrictions(Set.of(), Set.of(), Set.of(), Optional.of(TestStates.PEER),
                 List.of(), OptionalInt.empty()))).containsExactlyInAnyOrder(TestStates.id(1), TestStates.id(2));
     }
 }

@@ -1,15 +1,12 @@
 package lnhub.actors.payment;
 
 import java.sql.SQLException;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -18,7 +15,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import lnhub.actors.Questions;
-import lnhub.actors.api.ExperienceApi;
 import lnhub.persistence.tables.NodePairs;
 import lnhub.persistence.tables.NodePairs.Change;
 import lnhub.persistence.tables.NodePairs.Row;
@@ -32,8 +28,10 @@ import org.slf4j.LoggerFactory;
  * What the node's payments have taught it. All of it is in a table, which outlives restarts and is the same for all
  * processes; here is what was read of it last. Lessons of the last second may be lost in a crash: they are advice.
  */
-public final class LearnedPairs implements ExperienceApi {
-    private static final Logger LOG = LoggerFactory.getLogger(LearnedPairs.class);
+public final class MissionControl {
+    public static final int MAX_PAIRS = NodePairs.MAX_PAIRS;
+
+    private static final Logger LOG = LoggerFactory.getLogger(MissionControl.class);
     private static final long WRITE_AFTER_MS = 1_000;
     private static final long READ_AFTER_MS = 5_000;
     private static final long SAID_AGAIN_MS = 60_000;
@@ -65,15 +63,15 @@ public final class LearnedPairs implements ExperienceApi {
         void run() throws SQLException;
     }
 
-    private LearnedPairs(NodePairs table, Executor blocking, InstantSource clock) {
+    private MissionControl(NodePairs table, Executor blocking, InstantSource clock) {
         this.table = table;
         this.blocking = new Questions(blocking);
         this.clock = clock;
     }
 
     /** With all that was learned before. Blocks. */
-    public static LearnedPairs open(DataSource database, Executor blocking, InstantSource clock) throws SQLException {
-        LearnedPairs pairs = new LearnedPairs(new NodePairs(database), blocking, clock);
+    public static MissionControl open(DataSource database, Executor blocking, InstantSource clock) throws SQLException {
+        MissionControl pairs = new MissionControl(new NodePairs(database), blocking, clock);
         pairs.read();
         return pairs;
     }
@@ -182,22 +180,12 @@ public final class LearnedPairs implements ExperienceApi {
         });
     }
 
-    @Override
-    public CompletionStage<List<Known>> pairs() {
-        return ask(this::write).thenApply(all -> all.rows().values().stream().map(LearnedPairs::known).toList());
+    /** At most {@link #MAX_PAIRS}. */
+    public CompletionStage<List<Row>> pairs() {
+        return ask(this::write).thenApply(all -> List.copyOf(all.rows().values()));
     }
 
-    private static Known known(Row row) {
-        return new Known(row.from(), row.to(), time(row.failedMs()), row.failMsat(), time(row.succeededMs()),
-                row.successMsat());
-    }
-
-    private static Optional<Instant> time(long ms) {
-        return ms == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(ms));
-    }
-
-    @Override
-    public CompletionStage<Void> forget() {
+    public CompletionStage<Void> reset() {
         return ask(() -> {
             synchronized (waiting) {
                 waiting.clear();
@@ -207,34 +195,34 @@ public final class LearnedPairs implements ExperienceApi {
         }).thenApply(done -> null);
     }
 
-    @Override
-    public CompletionStage<Chance> chance(PublicKey from, PublicKey to, long amountMsat) {
-        return ask(this::write).thenApply(all -> {
-            Row row = all.rows().getOrDefault(new NodePair(from, to), new Row(from, to, 0, 0, 0, 0, 0));
-            return new Chance(result(row).probability(amountMsat, clock.millis()), known(row));
-        });
+    /** A row of zeros if nothing is known. */
+    public CompletionStage<Row> history(PublicKey from, PublicKey to) {
+        return ask(this::write).thenApply(all ->
+                all.rows().getOrDefault(new NodePair(from, to), new Row(from, to, 0, 0, 0, 0, 0)));
     }
 
-    @Override
-    public CompletionStage<Void> learn(List<Known> pairs, boolean force) {
+    /** That an HTLC gets through, from 0 to 1. */
+    public double probability(Row history, long amountMsat) {
+        return result(history).probability(amountMsat, clock.millis());
+    }
+
+    /**
+     * Adds what somebody else has learned. The rows' numbers do not matter.
+     *
+     * @param force whether it replaces what is known of the same pair, even when that is newer
+     */
+    public CompletionStage<Void> importPairs(List<Row> pairs, boolean force) {
         List<Change> changes = pairs.stream().map(pair -> change(pair.from(), pair.to(),
                 known -> merged(force ? PairResult.NOTHING : known, pair))).toList();
         return ask(() -> change(changes)).thenApply(done -> null);
     }
 
-    private PairResult merged(PairResult known, Known told) {
-        PairResult failed = told.failed().map(at -> known.failed(told.failMsat(), past(at))).orElse(known);
-        return told.succeeded().map(at -> failed.succeeded(told.successMsat(), past(at))).orElse(failed);
-    }
-
-    /** What failed in the future would be avoided until then. */
-    private long past(Instant told) {
-        return Math.min(told.toEpochMilli(), clock.millis());
-    }
-
-    @Override
-    public Parameters parameters() {
-        return new Parameters(Duration.ofMillis(PairResult.HALF_LIFE_MS), PairResult.UNTRIED, NodePairs.MAX_PAIRS,
-                Duration.ofMillis(PairResult.RELAX_MS));
+    /** Times in the future count as now: a pair would otherwise be avoided until then. */
+    private PairResult merged(PairResult known, Row imported) {
+        long nowMs = clock.millis();
+        PairResult failed = imported.failedMs() == 0 ? known
+                : known.failed(imported.failMsat(), Math.min(imported.failedMs(), nowMs));
+        return imported.succeededMs() == 0 ? failed
+                : failed.succeeded(imported.successMsat(), Math.min(imported.succeededMs(), nowMs));
     }
 }

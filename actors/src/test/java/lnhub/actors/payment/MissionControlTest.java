@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.api.ExperienceApi.Known;
 import lnhub.actors.payment.PaymentEvent.AttemptFailed;
 import lnhub.actors.payment.PaymentEvent.AttemptStarted;
 import lnhub.actors.rpc.TestStates;
 import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.tables.NodePairs.Row;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.routing.path.NodePair;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two processes of a node with one table. */
-class LearnedPairsTest {
+class MissionControlTest {
     private static final Instant NOW = Instant.ofEpochSecond(1_700_000_000);
     private static final PublicKey SHOP = TestStates.key(7);
     private static final NodePair PAIR = new NodePair(TestStates.PEER, SHOP);
@@ -38,8 +38,8 @@ class LearnedPairsTest {
     private volatile Instant now = NOW;
     private final InstantSource clock = () -> now;
     private HikariDataSource database;
-    private LearnedPairs one;
-    private LearnedPairs other;
+    private MissionControl one;
+    private MissionControl other;
 
     @BeforeEach
     void start() throws Exception {
@@ -54,8 +54,8 @@ class LearnedPairsTest {
         database.close();
     }
 
-    private LearnedPairs open() throws Exception {
-        return LearnedPairs.open(database, ForkJoinPool.commonPool(), clock);
+    private MissionControl open() throws Exception {
+        return MissionControl.open(database, ForkJoinPool.commonPool(), clock);
     }
 
     private static <T> T get(CompletionStage<T> stage) throws Exception {
@@ -77,32 +77,37 @@ class LearnedPairsTest {
     @Test
     void aFailureIsKnownInEveryProcessAndAfterARestart() throws Exception {
         one.learn(failed(NOW));
-        Known known = new Known(TestStates.PEER, SHOP, Optional.of(NOW), AMOUNT, Optional.empty(), 0);
-        assertThat(get(one.pairs())).containsExactly(known);
-        assertThat(get(other.pairs())).containsExactly(known);
+        assertThat(pairs(one)).containsExactly(told(AMOUNT, NOW));
+        assertThat(pairs(other)).containsExactly(told(AMOUNT, NOW));
         assertThat(open().penalties(AMOUNT)).containsOnlyKeys(PAIR);
         assertThat(one.penalties(AMOUNT / 2)).isEmpty();
         now = NOW.plus(Duration.ofHours(1));
-        assertThat(get(other.chance(TestStates.PEER, SHOP, AMOUNT)).probability()).isEqualTo(0.3);
-        assertThat(get(other.chance(SHOP, TestStates.PEER, AMOUNT)).probability()).isEqualTo(0.6);
-        get(one.forget());
-        assertThat(get(other.pairs())).isEmpty();
+        assertThat(other.probability(get(other.history(TestStates.PEER, SHOP)), AMOUNT)).isEqualTo(0.3);
+        assertThat(other.probability(get(other.history(SHOP, TestStates.PEER)), AMOUNT)).isEqualTo(0.6);
+        get(one.reset());
+        assertThat(pairs(other)).isEmpty();
         assertThat(one.penalties(AMOUNT)).isEqualTo(Map.of());
     }
 
-    private static Known told(long failMsat, Instant at) {
-        return new Known(TestStates.PEER, SHOP, Optional.of(at), failMsat, Optional.empty(), 0);
+    private static Row told(long failMsat, Instant at) {
+        return new Row(TestStates.PEER, SHOP, 0, at.toEpochMilli(), failMsat, 0, 0);
+    }
+
+    /** Without their numbers. */
+    private static List<Row> pairs(MissionControl process) throws Exception {
+        return get(process.pairs()).stream().map(row -> new Row(row.from(), row.to(), 0, row.failedMs(), row.failMsat(),
+                row.succeededMs(), row.successMsat())).toList();
     }
 
     @Test
     void whatOthersHaveLearnedCountsWhenItIsNewer() throws Exception {
         one.learn(failed(NOW));
         get(one.pairs());
-        get(one.learn(List.of(told(7, NOW.minusSeconds(5))), false));
-        assertThat(get(one.pairs())).containsExactly(told(AMOUNT, NOW));
-        get(one.learn(List.of(told(7, NOW.minusSeconds(5))), true));
-        assertThat(get(one.pairs())).containsExactly(told(7, NOW.minusSeconds(5)));
-        get(one.learn(List.of(told(6, NOW.plusSeconds(1_000_000))), false));
-        assertThat(get(one.pairs())).as("nothing fails in the future").containsExactly(told(6, NOW));
+        get(one.importPairs(List.of(told(7, NOW.minusSeconds(5))), false));
+        assertThat(pairs(one)).containsExactly(told(AMOUNT, NOW));
+        get(one.importPairs(List.of(told(7, NOW.minusSeconds(5))), true));
+        assertThat(pairs(one)).containsExactly(told(7, NOW.minusSeconds(5)));
+        get(one.importPairs(List.of(told(6, NOW.plusSeconds(1_000_000))), false));
+        assertThat(pairs(one)).as("nothing fails in the future").containsExactly(told(6, NOW));
     }
 }

@@ -1,3 +1,0 @@
-package lnhub.actors.api;
-
-public enum InvoiceState { OPEN, ACCEPTED, SETTLED, CANCELED }
