@@ -24,6 +24,7 @@ import lnhub.actors.rpc.HistoryQueries;
 import lnhub.actors.rpc.InterceptorCalls;
 import lnhub.actors.rpc.InvoiceCalls;
 import lnhub.actors.rpc.MemberQueries;
+import lnhub.actors.rpc.Musig2Sessions;
 import lnhub.actors.rpc.NodeQueries;
 import lnhub.actors.rpc.PaymentCalls;
 import lnhub.actors.rpc.PeerCalls;
@@ -65,11 +66,13 @@ import lnhub.ops.service.peers.PeerService;
 import lnhub.ops.service.router.MissionControlService;
 import lnhub.ops.service.router.PaymentService;
 import lnhub.ops.service.router.RouteService;
+import lnhub.ops.service.signer.Musig2Service;
 import lnhub.ops.service.signer.SignerService;
 import lnhub.ops.service.wallet.PsbtService;
 import lnhub.ops.service.wallet.TransactionService;
 import lnhub.ops.service.wallet.WalletService;
 import lnhub.ops.service.watchtowers.WatchtowerService;
+import lnhub.protocol.signer.ToolKeys;
 
 /** Gives each service of the API its queries, and starts what uses the same queries inside the node. */
 final class ApiAssembly implements AutoCloseable {
@@ -109,6 +112,7 @@ final class ApiAssembly implements AutoCloseable {
                 new PageSources.Forwards(history::htlcs, history::latest, history::failures),
                 new PageSources.Books(books::report, books::totalsSince, books::days),
                 new PageSources.Fees(fees::overview, fees::samples));
+        ToolKeys toolKeys = new ToolKeys(actors.keys());
         rpcs = Rpcs.of(new StateService(),
                 new NodeService(nodeQueries, members, metrics, process, node.stop()::get),
                 new MacaroonService(access, process.upgrades()),
@@ -133,7 +137,8 @@ final class ApiAssembly implements AutoCloseable {
                 new PolicyService(new PolicyCalls(node)),
                 new FeeService(aliases, fees),
                 new BooksService(books),
-                new SignerService(nodeQueries, new SignerCalls(node, actors.keys())),
+                new SignerService(new SignerCalls(node, toolKeys), toolKeys),
+                new Musig2Service(new Musig2Sessions(toolKeys, node.facts().clock())),
                 new WatchtowerService(towers),
                 new PageService(page, process));
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,9 +12,12 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import lnhub.node.sandbox.processes.FreePort;
+import lnhub.ops.access.ClientAccess;
+import lnhub.ops.command.NodeClient;
 import lnhub.ops.lnrpc.CommitmentType;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
@@ -23,6 +27,7 @@ final class LndProcess extends PeerProcess {
     final String passphrase = UUID.randomUUID().toString();
     private final String password = UUID.randomUUID().toString();
     private final URI rest = URI.create("http://127.0.0.1:" + FreePort.find());
+    private final InetSocketAddress grpc = new InetSocketAddress("127.0.0.1", FreePort.find());
     private String words;
     private LndPeer api;
 
@@ -60,7 +65,7 @@ final class LndProcess extends PeerProcess {
                 gossip.sub-batch-delay=100ms
 
                 %6$s
-                """.formatted(this, NodeFile.text(address), rest.getAuthority(), FreePort.find(),
+                """.formatted(this, NodeFile.text(address), rest.getAuthority(), grpc.getPort(),
                 Files.writeString(folder.resolveSibling(this + ".password"), password), more));
     }
 
@@ -97,6 +102,10 @@ final class LndProcess extends PeerProcess {
     /** Starts it where that must fail. @return what it printed */
     String refusalToStart() throws IOException {
         return refusal(command());
+    }
+
+    NodeClient client() {
+        return new NodeClient(grpc, new ClientAccess(folder.resolve("tls.cert"), Optional.empty()));
     }
 
     /** Its 24 words. */

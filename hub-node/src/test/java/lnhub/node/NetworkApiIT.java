@@ -217,7 +217,7 @@ class NetworkApiIT {
                         () -> lightning.sendCustomMessage(message().clearPeer().build())),
                 refusal("INVALID_ARGUMENT: msg must be the text",
                         () -> lightning.signMessage(SignMessageRequest.getDefaultInstance())),
-                refusal("INVALID_ARGUMENT: key_family must be 6",
+                refusal("INVALID_ARGUMENT: key_family 0 is refused",
                         () -> client.signer().signMessage(BY_IDENTITY.toBuilder().clearKeyLoc().build())),
                 refusal("INVALID_ARGUMENT: double_hash is not supported",
                         () -> client.signer().signMessage(BY_IDENTITY.toBuilder().setDoubleHash(true).build())),

@@ -62,7 +62,7 @@ class ToolCallsIT {
             HubNode bob = network.start("bob");
 
             assertThat(shared(alice, bob, 6)).isEqualTo(shared(bob, alice, 6)).isNotEqualTo(shared(alice, bob, 21));
-            assertThatThrownBy(() -> shared(alice, bob, 0)).hasMessageContaining("key_family must be");
+            assertThatThrownBy(() -> shared(alice, bob, 0)).hasMessageContaining("key_family 0 is refused");
         }
     }
 

@@ -407,7 +407,7 @@ class WalletApiIT {
                         () -> lightning.listUnspent(utxos.toBuilder().setAccount("x").build())),
                 row("end_height must be 0 or more, or -1",
                         () -> transactions(GetTransactionsRequest.newBuilder().setEndHeight(-2))),
-                row("INVALID_ARGUMENT: key_family must be 6",
+                row("INVALID_ARGUMENT: key_family 6 is refused",
                         () -> wallet.deriveKey(KeyLocator.newBuilder().setKeyFamily(6).setKeyIndex(1).build())),
                 row("include_block", () -> notifier.registerConfirmationsNtfn(ConfRequest.newBuilder()
                         .setIncludeBlock(true).build()).next()),

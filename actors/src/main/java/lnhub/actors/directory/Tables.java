@@ -27,6 +27,7 @@ import lnhub.persistence.tables.FeeRounds;
 import lnhub.persistence.tables.ForwardFailures;
 import lnhub.persistence.tables.ForwardProgram;
 import lnhub.persistence.tables.ForwardingHistory;
+import lnhub.persistence.tables.KeyFamilies;
 import lnhub.persistence.tables.PermanentPeerTable;
 import lnhub.persistence.tables.TransactionLabels;
 import lnhub.persistence.tables.WalletAddresses;
@@ -41,7 +42,7 @@ import lnhub.routing.forward.RelayPolicy;
 public record Tables(ForwardingHistory history, ChannelDirectory directory, ChannelClosings closings,
         ChannelPolicies policies, WalletTransactions transactions, TransactionLabels labels, ForwardProgram program,
         FeeRounds feeRounds, FeeHistory feeHistory, PermanentPeerTable permanentPeers, BookTables books,
-        ForwardFailures failures, WalletAddresses addresses, Questions blocking) {
+        ForwardFailures failures, WalletAddresses addresses, KeyFamilies keyFamilies, Questions blocking) {
     private static final int PAGE = 1_000;
     /** Forwards that tell which channels are busy. */
     private static final int LATELY = 20_000;
@@ -53,7 +54,7 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
                 new WalletTransactions(dataSource), new TransactionLabels(dataSource), new ForwardProgram(dataSource),
                 new FeeRounds(dataSource), new FeeHistory(dataSource), new PermanentPeerTable(dataSource),
                 BookTables.of(dataSource), new ForwardFailures(dataSource), new WalletAddresses(dataSource),
-                new Questions(blocking));
+                new KeyFamilies(dataSource), new Questions(blocking));
     }
 
     /**

@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import lnhub.actors.api.NetworkNode;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.Signer;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.messages.ChannelCommand;
@@ -23,9 +22,7 @@ import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.commitment.ChannelParams;
-import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -118,20 +115,6 @@ class NetworkCallsTest {
                 .with(new Node.Announced(told, UpdateBudget.full(1, 0))));
         assertThat(new AliasQueries(hub.services).peerAliases(Set.of(TestStates.id(1),
                 PUBLIC))).isEqualTo(Map.of(TestStates.id(1), "peer"));
-    }
-
-    @Test
-    void whatItSignsIsKnownAsItsOwn() throws Exception {
-        Bytes text = Bytes.wrap("text".getBytes(StandardCharsets.UTF_8));
-        SignerCalls calls = new SignerCalls(hub.services, null);
-        Signer signer = TestHub.get(calls.signer(text, TestHub.get(calls.sign(text, false))));
-        assertThat(signer.nodeId()).contains(TestStates.NODE);
-        assertThat(signer.known()).isTrue();
-        assertThat(TestHub.get(calls.signer(text, TestHub.get(calls.sign(text, true)))).known()).isFalse();
-        assertThat(Secp256k1.verify(Hashes.sha256(text.unsafeArray()), TestHub.get(calls.signBytes(text)),
-                TestStates.NODE)).isTrue();
-        assertThatThrownBy(() -> calls.signer(text, "?")).isInstanceOf(Refused.class)
-                .hasMessageContaining("104 characters");
     }
 
     @Test

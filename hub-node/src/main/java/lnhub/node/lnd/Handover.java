@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -109,6 +110,9 @@ public final class Handover implements AutoCloseable {
         List<Bytes> closeScripts =
                 SeedWallet.closingScripts(seed.walletAccount(node.network().isMainnet()), channels.size());
         boolean written = imports.complete(id, writer -> {
+            for (Map.Entry<Integer, Integer> next : node.lnd().nextKeyIndexes().entrySet()) {
+                writer.nextKeyIndex(next.getKey(), next.getValue());
+            }
             ChannelWriter each = new ChannelWriter(lnd, writer);
             for (int i = 0; i < channels.size(); i++) {
                 ImportedChannel channel = channels.get(i);

@@ -28,7 +28,7 @@ public final class LndImportTable {
     /** All that a {@link Writer} writes to. Until the first start they hold nothing else. */
     private static final List<String> IMPORTED =
             List.of("\"event_journal\"", "channel_directory", "channel_policy", "revoked_htlcs", "book_entry",
-                    "book_sum");
+                    "book_sum", "key_family");
 
     /** The names are stored. */
     public enum State {
@@ -83,6 +83,10 @@ public final class LndImportTable {
                     BookSource.of(BookSource.Kind.IMPORT, channel.value()),
                     List.of(Entry.of(atMs, EntryKind.IMPORT, Account.OUTSIDE, account, msat, account, "")),
                     _ -> true)));
+        }
+
+        public void nextKeyIndex(int family, int index) throws SQLException {
+            KeyFamilies.put(connection, family, index);
         }
 
         /** See {@link RevokedHtlcs#store}. */

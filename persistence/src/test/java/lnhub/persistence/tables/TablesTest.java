@@ -7,8 +7,14 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import lnhub.persistence.journal.TestDatabase;
@@ -40,6 +46,22 @@ class TablesTest {
         HikariDataSource tables = TestDatabase.fresh(dialect, folder).dataSource();
         Schema.migrate(tables);
         return tables;
+    }
+
+    /** Each instance stands for a process, or for one after a restart. */
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void noKeyIndexIsTakenTwice(Dialect dialect) throws Exception {
+        try (HikariDataSource tables = tables(dialect); ExecutorService threads = Executors.newFixedThreadPool(4)) {
+            List<Integer> taken = new ArrayList<>(List.of(new KeyFamilies(tables).take(99, 5)));
+            Callable<Integer> take = () -> new KeyFamilies(tables).take(99, 0);
+            for (Future<Integer> index : threads.invokeAll(Collections.nCopies(39, take))) {
+                taken.add(index.get());
+            }
+            assertThat(taken).containsExactlyInAnyOrderElementsOf(IntStream.range(5, 45).boxed().toList());
+            assertThat(new KeyFamilies(tables).take(21, 0)).isZero();
+            assertThat(new KeyFamilies(tables).nextIndexes()).isEqualTo(Map.of(21, 1, 99, 45));
+        }
     }
 
     @ParameterizedTest

@@ -15,16 +15,8 @@ import lnhub.protocol.units.ChannelRef;
  * @param mainnet or else a test network, on which lnd derives other keys
  */
 public record NodeKeys(NodeSeed seed, Optional<LndRootKey> lnd, boolean mainnet) {
-    public static final int APPLICATION_FAMILY = 21;
-
     public PrivateKey nodeKey() {
         return lnd.map(root -> root.nodeKey(mainnet)).orElseGet(seed::nodeKey);
-    }
-
-    /** Of lnd's key family 21, which its tools use. After an import they still open what they have encrypted. */
-    public PrivateKey applicationKey(int index) {
-        return lnd.map(root -> root.key(mainnet, APPLICATION_FAMILY, index))
-                .orElseGet(() -> PrivateKey.wrap(seed.secret("key " + index + " of applications").toArray()));
     }
 
     /** @throws IllegalStateException for an imported channel, if there is no root key of lnd */

@@ -26,6 +26,12 @@ public final class DerSignature {
         return der;
     }
 
+    /** Plain DER, as lnd's API has it. */
+    public static Bytes withoutType(Signature signature) {
+        byte[] item = encode(signature, 0);
+        return Bytes.wrap(Arrays.copyOf(item, item.length - 1));
+    }
+
     /** Empty for anything that {@link #encode} does not make. */
     public static Optional<Signature> decode(Bytes item) {
         byte[] der = item.unsafeArray();

@@ -3,6 +3,7 @@ package lnhub.protocol.transactions;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
@@ -10,7 +11,7 @@ import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
-/** Taproot outputs without scripts (BIP 86), and their spends by key (BIP 341). */
+/** Taproot outputs, by default without scripts (BIP 86), and their spends by key (BIP 341). */
 public final class Taproot {
     private static final int SCRIPT_SIZE = 34;
     private static final byte OP_1 = 0x51;
@@ -29,9 +30,15 @@ public final class Taproot {
 
     /** The key that signs for the output of this internal key. */
     public static PrivateKey outputKey(PrivateKey internal) {
+        return outputKey(internal, Optional.empty());
+    }
+
+    /** The same for an output that may have a tree of scripts. */
+    public static PrivateKey outputKey(PrivateKey internal, Optional<Bytes32> scriptRoot) {
         PublicKey point = internal.publicKey();
         PrivateKey even = point.unsafeArray()[0] == ODD ? Secp256k1.multiply(internal, MINUS_ONE) : internal;
-        return Secp256k1.add(even, Hashes.tagged(TAP_TWEAK, x(point)));
+        return Secp256k1.add(even,
+                Hashes.tagged(TAP_TWEAK, x(point), scriptRoot.map(Bytes32::unsafeArray).orElse(new byte[0])));
     }
 
     public static Bytes script(PrivateKey outputKey) {

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -24,7 +24,7 @@ public record UnsignedTransaction(int version, List<Input> inputs, List<Transact
     public static final int SIGHASH_SINGLE_ANYONECANPAY = 0x83;
 
     public static final long MAX_MONEY_SAT = 21_000_000L * 100_000_000L;
-    private static final int OUTPOINT_SIZE = 36;
+    static final int OUTPOINT_SIZE = 36;
 
     /** @param sequence the 32 bits of nSequence */
     public record Input(OutPoint outPoint, int sequence) {
@@ -140,21 +140,8 @@ public record UnsignedTransaction(int version, List<Input> inputs, List<Transact
         if (spent.size() != inputs.size()) {
             throw new IllegalArgumentException(spent.size() + " spent outputs for " + inputs.size() + " inputs");
         }
-        ByteBuffer outPoints = littleEndian(OUTPOINT_SIZE * inputs.size());
-        ByteBuffer amounts = littleEndian(8 * inputs.size());
-        ByteBuffer scripts = littleEndian(spent.stream().mapToInt(output -> fieldSize(output.scriptPubkey())).sum());
-        ByteBuffer sequences = littleEndian(4 * inputs.size());
-        for (int index = 0; index < inputs.size(); index++) {
-            putOutPoint(outPoints, inputs.get(index).outPoint);
-            amounts.putLong(spent.get(index).amountSat());
-            putField(scripts, spent.get(index).scriptPubkey());
-            sequences.putInt(inputs.get(index).sequence);
-        }
-        // The epoch and the hash type come first, and the spend type last. All three are 0.
-        ByteBuffer shared = littleEndian(2 + 4 + 4 + 5 * 32 + 1).putShort((short) 0).putInt(version).putInt(lockTime);
-        Stream.of(outPoints, amounts, scripts, sequences, putOutputs(littleEndian(size(outputs)), outputs))
-                .forEach(part -> shared.put(Hashes.sha256(part.array()).unsafeArray()));
-        return index -> Hashes.tagged("TapSighash", shared.array(), littleEndian(4).putInt(index).array());
+        Sighashes all = new Sighashes(this, spent);
+        return index -> all.taproot(index, Sighashes.DEFAULT, Optional.empty());
     }
 
     /** The three hashes that all inputs share (BIP 143). A penalty can have 966 inputs. */
@@ -202,7 +189,7 @@ public record UnsignedTransaction(int version, List<Input> inputs, List<Transact
         return Hashes.doubleSha256(putOutputs(littleEndian(size(outputs)), outputs).array());
     }
 
-    private static int size(List<TransactionOutput> outputs) {
+    static int size(List<TransactionOutput> outputs) {
         int size = 0;
         for (TransactionOutput output : outputs) {
             size += 8 + fieldSize(output.scriptPubkey());
@@ -210,18 +197,18 @@ public record UnsignedTransaction(int version, List<Input> inputs, List<Transact
         return size;
     }
 
-    private static ByteBuffer putOutputs(ByteBuffer buffer, List<TransactionOutput> outputs) {
+    static ByteBuffer putOutputs(ByteBuffer buffer, List<TransactionOutput> outputs) {
         for (TransactionOutput output : outputs) {
             putField(buffer.putLong(output.amountSat()), output.scriptPubkey());
         }
         return buffer;
     }
 
-    private static void putOutPoint(ByteBuffer buffer, OutPoint outPoint) {
+    static void putOutPoint(ByteBuffer buffer, OutPoint outPoint) {
         buffer.put(outPoint.txid().unsafeArray()).putInt(outPoint.index());
     }
 
-    private static ByteBuffer putField(ByteBuffer buffer, Bytes field) {
+    static ByteBuffer putField(ByteBuffer buffer, Bytes field) {
         return putCompactSize(buffer, field.length()).put(field.unsafeArray());
     }
 
@@ -237,7 +224,7 @@ public record UnsignedTransaction(int version, List<Input> inputs, List<Transact
         };
     }
 
-    private static ByteBuffer littleEndian(int size) {
+    static ByteBuffer littleEndian(int size) {
         return ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
     }
 }

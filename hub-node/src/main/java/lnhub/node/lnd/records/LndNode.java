@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import lnhub.node.config.Networks;
 import lnhub.node.lnd.store.Bucket;
 import lnhub.node.lnd.store.LndDatabase;
 import lnhub.protocol.crypto.PublicKey;
@@ -16,11 +18,13 @@ import lnhub.protocol.crypto.PublicKey;
  * @param addresses that the node announces, as host:port
  * @param lastBlock to which lnd's wallet was synced. It tells when lnd last ran, whatever a copy did to file times
  * @param usedAddresses the highest next index of any branch of the wallet's default accounts; 0 if unknown
+ * @param nextKeyIndexes by key family of lnd's tools; empty if unknown
  * @param channels those that lnd holds as open: also pending ones, and closing ones until the close has confirmed
  * @param obstacles other than those of {@code channels}
  */
 public record LndNode(PublicKey nodeId, String alias, int rgbColor, List<String> addresses,
-        Optional<LastBlock> lastBlock, int usedAddresses, List<LndChannel> channels, List<Obstacle> obstacles) {
+        Optional<LastBlock> lastBlock, int usedAddresses, Map<Integer, Integer> nextKeyIndexes,
+        List<LndChannel> channels, List<Obstacle> obstacles) {
 
     /** lnd 0.17.5 to 0.21. The migrations between them change mission control, waiting proofs and the replay log. */
     private static final int OLDEST_VERSION = 31;
@@ -32,6 +36,7 @@ public record LndNode(PublicKey nodeId, String alias, int rgbColor, List<String>
 
     public LndNode {
         addresses = List.copyOf(addresses);
+        nextKeyIndexes = Map.copyOf(nextKeyIndexes);
         channels = List.copyOf(channels);
         obstacles = List.copyOf(obstacles);
     }
@@ -60,6 +65,8 @@ public record LndNode(PublicKey nodeId, String alias, int rgbColor, List<String>
         return new LndNode(self.id(), self.alias(), self.rgbColor(), self.addresses(),
                 wallet.isEmpty() ? Optional.empty() : WalletRecords.lastBlock(wallet.get()),
                 wallet.isEmpty() ? 0 : WalletRecords.usedAddresses(wallet.get()),
+                wallet.isEmpty() ? Map.of()
+                        : WalletRecords.nextKeyIndexes(wallet.get(), Networks.of(network).isMainnet()),
                 new OpenChannels(root, graph, self.id(), network).read(), ClosedChannels.unswept(root));
     }
 

@@ -61,6 +61,7 @@ class LndNodeTest {
         assertThat(node.lastBlock()).contains(new LastBlock(info.get("block_height").asInt(),
                 Instant.ofEpochSecond(info.get("best_header_timestamp").asLong())));
         assertThat(node.usedAddresses()).isEqualTo(4);
+        assertThat(node.nextKeyIndexes()).containsEntry(99, 0).containsEntry(42069, 0);
     }
 
     @ParameterizedTest

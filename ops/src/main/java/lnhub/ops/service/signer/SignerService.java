@@ -1,13 +1,13 @@
 package lnhub.ops.service.signer;
 
+import static lnhub.ops.service.signer.SignerMessages.IDENTITY;
+
 import com.google.protobuf.ByteString;
-import io.grpc.stub.StreamObserver;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import lnhub.actors.rpc.NodeQueries;
+import java.util.concurrent.CompletionStage;
 import lnhub.actors.rpc.SignerCalls;
 import lnhub.actors.services.Refusals;
-import lnhub.ops.api.Answers;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
@@ -23,118 +23,127 @@ import lnhub.ops.signrpc.SharedKeyRequest;
 import lnhub.ops.signrpc.SharedKeyResponse;
 import lnhub.ops.signrpc.SignMessageReq;
 import lnhub.ops.signrpc.SignMessageResp;
+import lnhub.ops.signrpc.SignReq;
+import lnhub.ops.signrpc.SignResp;
 import lnhub.ops.signrpc.SignerGrpc;
 import lnhub.ops.signrpc.VerifyMessageReq;
 import lnhub.ops.signrpc.VerifyMessageResp;
+import lnhub.ops.walletrpc.KeyReq;
 import lnhub.ops.walletrpc.WalletKitGrpc;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
-import lnhub.protocol.signer.NodeKeys;
+import lnhub.protocol.crypto.SignedText;
+import lnhub.protocol.signer.ToolKeys;
+import lnhub.protocol.transactions.DerSignature;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 
-/** Signs for programs, and derives keys for them. No key of a channel or of the wallet is theirs. */
+/**
+ * Derives keys and signs for API clients. The identity signs messages and derives shared keys; only the keys of
+ * {@link ToolKeys} sign transactions. No call reaches a key of a channel or of the wallet.
+ */
 public final class SignerService implements RpcService {
-    /** Where lnd keeps the key by which the network knows a node. */
-    private static final int IDENTITY_FAMILY = 6;
+    private static final int MAX_SIGNATURES = 2_000;
 
-    private final NodeQueries node;
     private final SignerCalls signer;
+    private final ToolKeys keys;
 
-    public SignerService(NodeQueries node, SignerCalls signer) {
-        this.node = node;
+    public SignerService(SignerCalls signer, ToolKeys keys) {
         this.signer = signer;
+        this.keys = keys;
     }
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(SignerGrpc.getSignMessageMethod(), this::signMessage);
-        rpcs.streaming(SignerGrpc.getVerifyMessageMethod(), this::verifyMessage);
-        rpcs.streaming(SignerGrpc.getDeriveSharedKeyMethod(), this::deriveSharedKey);
-        rpcs.streaming(WalletKitGrpc.getDeriveKeyMethod(), this::deriveKey);
-        rpcs.streaming(LightningGrpc.getSignMessageMethod(), this::signMessage);
-        rpcs.streaming(LightningGrpc.getVerifyMessageMethod(), this::verifyMessage);
+        rpcs.immediate(WalletKitGrpc.getDeriveKeyMethod(), this::deriveKey);
+        rpcs.unary(WalletKitGrpc.getDeriveNextKeyMethod(), this::deriveNextKey);
+        rpcs.unary(SignerGrpc.getDeriveSharedKeyMethod(), this::deriveSharedKey);
+        rpcs.unary(SignerGrpc.getSignOutputRawMethod(), this::signOutputRaw);
+        rpcs.immediate(SignerGrpc.getSignMessageMethod(), this::signMessage);
+        rpcs.immediate(SignerGrpc.getVerifyMessageMethod(), this::verifyMessage);
+        rpcs.immediate(LightningGrpc.getSignMessageMethod(), this::signMessage);
+        rpcs.immediate(LightningGrpc.getVerifyMessageMethod(), this::verifyMessage);
     }
 
-    static void requireIdentity(KeyLocator key) {
-        if (key.getKeyFamily() != IDENTITY_FAMILY || key.getKeyIndex() != 0) {
-            throw Requests.invalid("key_family must be " + IDENTITY_FAMILY + " and key_index 0, which is the node's"
-                    + " identity: this node tells no other key");
+    private KeyDescriptor deriveKey(KeyLocator request) {
+        PublicKey key = SignerMessages.isIdentity(request) ? signer.nodeId()
+                : keys.publicKey(SignerMessages.locator(request));
+        return KeyDescriptor.newBuilder().setRawKeyBytes(Messages.bytes(key)).setKeyLoc(request).build();
+    }
+
+    private CompletionStage<KeyDescriptor> deriveNextKey(KeyReq request) {
+        Requests.refuse(request, "key_finger_print");
+        KeyLocator.Builder locator = KeyLocator.newBuilder().setKeyFamily(request.getKeyFamily());
+        return signer.nextKey(SignerMessages.locator(locator.build()).family())
+                .thenApply(next -> deriveKey(locator.setKeyIndex(next.index()).build()));
+    }
+
+    private CompletionStage<SharedKeyResponse> deriveSharedKey(SharedKeyRequest request) {
+        PublicKey point = Requests.publicKey("ephemeral_pubkey", request.getEphemeralPubkey());
+        Refusals.check(Secp256k1.isValid(point), "ephemeral_pubkey is no point of the curve");
+        Refusals.check(!request.hasKeyLoc() || !request.hasKeyDesc(), "give either key_loc or key_desc");
+        KeyDescriptor key = request.hasKeyDesc() ? request.getKeyDesc()
+                : KeyDescriptor.newBuilder().setKeyLoc(request.hasKeyLoc() ? request.getKeyLoc() : IDENTITY).build();
+        CompletionStage<Bytes32> shared;
+        if (!key.getRawKeyBytes().isEmpty()) {
+            shared = signer.locate(SignerMessages.keyName(key)).thenApply(locator -> keys.ecdh(locator, point));
+        } else {
+            shared = CompletableFuture.completedStage(SignerMessages.isIdentity(key.getKeyLoc())
+                    ? signer.identity().ecdh(point) : keys.ecdh(SignerMessages.locator(key.getKeyLoc()), point));
         }
+        return shared.thenApply(secret -> SharedKeyResponse.newBuilder().setSharedKey(Messages.bytes(secret)).build());
     }
 
-    private void signMessage(SignMessageReq request, StreamObserver<SignMessageResp> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request, "double_hash", "compact_sig", "schnorr_sig", "schnorr_sig_tap_tweak", "tag");
-            requireIdentity(request.getKeyLoc());
-            return signer.signBytes(message(request.getMsg()));
-        }, signature -> SignMessageResp.newBuilder()
-                .setSignature(ByteString.copyFrom(signature.unsafeArray())).build());
+    private CompletionStage<SignResp> signOutputRaw(SignReq request) {
+        Requests.refuse(request);
+        Refusals.within("the number of sign_descs", request.getSignDescsCount(), 1, MAX_SIGNATURES);
+        return signer.sign(SignerMessages.transaction(request),
+                request.getSignDescsList().stream().map(SignerMessages::input).toList())
+                .thenApply(all -> SignResp.newBuilder().addAllRawSigs(all.stream().map(Messages::bytes).toList())
+                        .build());
     }
 
-    private void verifyMessage(VerifyMessageReq request, StreamObserver<VerifyMessageResp> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request, "is_schnorr_sig", "tag");
-            PublicKey signer = Requests.publicKey("pubkey", request.getPubkey());
-            if (request.getSignature().size() != Signature.SIZE) {
-                throw Requests.invalid("signature must have " + Signature.SIZE + " bytes");
-            }
-            return CompletableFuture.completedStage(Secp256k1.verify(
-                    Hashes.sha256(message(request.getMsg()).unsafeArray()),
-                    Signature.wrap(request.getSignature().toByteArray()), signer));
-        }, valid -> VerifyMessageResp.newBuilder().setValid(valid).build());
+    private SignMessageResp signMessage(SignMessageReq request) {
+        Requests.refuse(request, "double_hash", "compact_sig", "schnorr_sig", "schnorr_sig_tap_tweak", "tag");
+        Bytes message = message(request.getMsg());
+        Signature signature = SignerMessages.isIdentity(request.getKeyLoc()) ? signer.identity().signBytes(message)
+                : keys.signMessage(SignerMessages.locator(request.getKeyLoc()), message);
+        // lnd's .proto file speaks of 64 bytes, but lnd answers in DER.
+        return SignMessageResp.newBuilder().setSignature(Messages.bytes(DerSignature.withoutType(signature))).build();
     }
 
-    private void deriveSharedKey(SharedKeyRequest request, StreamObserver<SharedKeyResponse> caller) {
-        Answers.one(caller, () -> {
-            PublicKey point = Requests.publicKey("ephemeral_pubkey", request.getEphemeralPubkey());
-            Refusals.check(Secp256k1.isValid(point), "ephemeral_pubkey is no point of the curve");
-            Refusals.check(!request.hasKeyLoc() || !request.hasKeyDesc(), "give either key_loc or key_desc");
-            Refusals.check(request.getKeyDesc().getRawKeyBytes().isEmpty(), "name the key by key_desc.key_loc alone");
-            KeyLocator key = request.hasKeyDesc() ? request.getKeyDesc().getKeyLoc() : request.getKeyLoc();
-            boolean identity = !request.hasKeyDesc() && !request.hasKeyLoc()
-                    || key.getKeyFamily() == IDENTITY_FAMILY && key.getKeyIndex() == 0;
-            Refusals.check(identity || key.getKeyFamily() == NodeKeys.APPLICATION_FAMILY && key.getKeyIndex() >= 0,
-                    "key_family must be " + NodeKeys.APPLICATION_FAMILY + ", or " + IDENTITY_FAMILY
-                            + " with key_index 0 for the node's identity");
-            return CompletableFuture.completedStage(
-                    signer.sharedKey(point, identity ? OptionalInt.empty() : OptionalInt.of(key.getKeyIndex())));
-        }, shared -> SharedKeyResponse.newBuilder().setSharedKey(Messages.bytes(shared)).build());
+    private VerifyMessageResp verifyMessage(VerifyMessageReq request) {
+        Requests.refuse(request, "is_schnorr_sig", "tag");
+        PublicKey key = Requests.publicKey("pubkey", request.getPubkey());
+        Signature signature = SignerMessages.signature(request.getSignature());
+        return VerifyMessageResp.newBuilder()
+                .setValid(Secp256k1.verify(Hashes.sha256(message(request.getMsg()).unsafeArray()), signature, key))
+                .build();
     }
 
-    private static Bytes message(ByteString bytes) {
-        if (bytes.isEmpty()) {
-            throw Requests.invalid("msg must be what is signed");
-        }
-        return Bytes.wrap(bytes.toByteArray());
+    private SignMessageResponse signMessage(SignMessageRequest request) {
+        return SignMessageResponse.newBuilder()
+                .setSignature(signer.identity().signMessage(text(request.getMsg()), request.getSingleHash())).build();
     }
 
-    /** Clients ask by it who a node is; no other key leaves the node. */
-    private void deriveKey(KeyLocator request, StreamObserver<KeyDescriptor> caller) {
-        Answers.one(caller, () -> {
-            requireIdentity(request);
-            return node.info();
-        }, info -> KeyDescriptor.newBuilder().setRawKeyBytes(Messages.bytes(info.facts().nodeId()))
-                .setKeyLoc(request).build());
+    /** As in lnd, only a known node's signature is valid: any signature recovers to some key. */
+    private VerifyMessageResponse verifyMessage(VerifyMessageRequest request) {
+        Bytes text = text(request.getMsg());
+        Optional<PublicKey> nodeId =
+                Refusals.read("signature", request.getSignature(), signature -> SignedText.signer(text, signature));
+        return VerifyMessageResponse.newBuilder().setValid(nodeId.filter(signer::isKnownNode).isPresent())
+                .setPubkey(nodeId.map(PublicKey::toHex).orElse("")).build();
     }
 
-    private void signMessage(SignMessageRequest request, StreamObserver<SignMessageResponse> caller) {
-        Answers.one(caller, () -> signer.sign(text(request.getMsg()), request.getSingleHash()),
-                signature -> SignMessageResponse.newBuilder().setSignature(signature).build());
+    private static Bytes message(ByteString msg) {
+        Refusals.check(!msg.isEmpty(), "msg must be what is signed");
+        return SignerMessages.bytes(msg);
     }
 
-    /** Valid is what a node of the network has signed, as lnd has it: anybody can make a key. */
-    private void verifyMessage(VerifyMessageRequest request, StreamObserver<VerifyMessageResponse> caller) {
-        Answers.one(caller, () -> signer.signer(text(request.getMsg()), request.getSignature()),
-                signer -> VerifyMessageResponse.newBuilder().setValid(signer.known())
-                        .setPubkey(signer.nodeId().map(nodeId -> nodeId.toHex()).orElse("")).build());
-    }
-
-    static Bytes text(ByteString msg) {
-        if (msg.isEmpty()) {
-            throw Requests.invalid("msg must be the text that is signed");
-        }
-        return Bytes.wrap(msg.toByteArray());
+    private static Bytes text(ByteString msg) {
+        Refusals.check(!msg.isEmpty(), "msg must be the text that is signed");
+        return SignerMessages.bytes(msg);
     }
 }
