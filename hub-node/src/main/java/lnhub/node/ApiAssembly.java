@@ -18,7 +18,6 @@ import lnhub.actors.rpc.BlockQueries;
 import lnhub.actors.rpc.ChainNotifier;
 import lnhub.actors.rpc.ChannelQueries;
 import lnhub.actors.rpc.CloseCalls;
-import lnhub.actors.rpc.FeeRateQueries;
 import lnhub.actors.rpc.GraphQueries;
 import lnhub.actors.rpc.HistoryQueries;
 import lnhub.actors.rpc.InterceptorCalls;
@@ -86,6 +85,7 @@ final class ApiAssembly implements AutoCloseable {
         ChannelQueries channels = new ChannelQueries(node);
         AliasQueries aliases = new AliasQueries(node);
         HistoryQueries history = new HistoryQueries(node);
+        PolicyCalls policies = new PolicyCalls(node);
         GraphQueries graph = new GraphQueries(node);
         ProcessFigures figures = new ProcessFigures(node);
         BookCalls books = actors.startBooks(node);
@@ -108,7 +108,7 @@ final class ApiAssembly implements AutoCloseable {
                 walletCalls::balance, members::list, towers::stats, process.databaseChecks()));
         PageSources page = new PageSources(new PageSources.Node(nodeQueries::info, members::list, walletCalls::balance,
                 channels::open, channels::pending, towers::stats),
-                new PageSources.Graph(aliases::peerAliases, new FeeRateQueries(node)::feeRates, graph::channel),
+                new PageSources.Graph(aliases::peerAliases, policies::feeRates, graph::channel),
                 new PageSources.Forwards(history::htlcs, history::latest, history::failures),
                 new PageSources.Books(books::report, books::totalsSince, books::days),
                 new PageSources.Fees(fees::overview, fees::samples));
@@ -132,9 +132,9 @@ final class ApiAssembly implements AutoCloseable {
                 new RouteService(invoices, new RouteQueries(node)),
                 new MissionControlService(actors.missionControl()),
                 new GraphService(graph, streams),
-                new PeerService(new PeerCalls(node), node.network().portrait(), streams),
-                new ForwardingService(aliases, history, new InterceptorCalls(node), streams),
-                new PolicyService(new PolicyCalls(node)),
+                new PeerService(new PeerCalls(node), node.network().announcement(), streams),
+                new ForwardingService(history, new InterceptorCalls(node), streams),
+                new PolicyService(policies),
                 new FeeService(aliases, fees),
                 new BooksService(books),
                 new SignerService(new SignerCalls(node, toolKeys), toolKeys),

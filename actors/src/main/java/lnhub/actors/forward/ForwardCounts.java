@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.HtlcEvent;
 import lnhub.persistence.journal.Durations;
 import lnhub.persistence.tables.ForwardFailures;
 import lnhub.protocol.channel.Effect;

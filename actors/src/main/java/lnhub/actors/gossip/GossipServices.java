@@ -9,7 +9,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import lnhub.actors.api.NodePortrait;
 import lnhub.actors.chain.Chain;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.signer.NodeSigner;
@@ -25,7 +24,7 @@ import lnhub.routing.gossip.GossipRules;
  * @param signer signs our updates and announcements
  * @param rules the chain and what is accepted
  * @param features of our node_announcement, as they are now
- * @param portrait the rest of it, as it is now
+ * @param announcement the rest of it, as it is now
  * @param judges where signatures are verified: one turn at a time, so a single thread is all it uses
  * @param graph where the result can be read
  * @param channelIds the short channel id of a channel of ours whose peer names it by an alias of ours
@@ -34,7 +33,7 @@ import lnhub.routing.gossip.GossipRules;
  * @param store where the graph outlasts a stop
  */
 public record GossipServices(NodeSigner signer, GossipRules rules, Features features,
-        Supplier<NodePortrait> portrait, Chain chain, Clock clock, GossipLimits limits, Executor judges,
+        Supplier<AnnouncementFields> announcement, Chain chain, Clock clock, GossipLimits limits, Executor judges,
         GraphView graph,
         UnaryOperator<ShortChannelId> channelIds, BooleanSupplier mayBeReplaced, Predicate<ShortChannelId> isOurs,
         Optional<GraphStore> store) {
@@ -46,10 +45,11 @@ public record GossipServices(NodeSigner signer, GossipRules rules, Features feat
     }
 
     /** Without a database. */
-    public GossipServices(NodeSigner signer, GossipRules rules, Features features, Supplier<NodePortrait> portrait,
+    public GossipServices(NodeSigner signer, GossipRules rules, Features features,
+            Supplier<AnnouncementFields> announcement,
             Chain chain, Clock clock, GossipLimits limits, Executor judges, GraphView graph,
             UnaryOperator<ShortChannelId> channelIds, BooleanSupplier mayBeReplaced) {
-        this(signer, rules, features, portrait, chain, clock, limits, judges, graph, channelIds, mayBeReplaced,
+        this(signer, rules, features, announcement, chain, clock, limits, judges, graph, channelIds, mayBeReplaced,
                 id -> false, Optional.empty());
     }
 
@@ -63,18 +63,18 @@ public record GossipServices(NodeSigner signer, GossipRules rules, Features feat
 
     /** 3 bytes. */
     Bytes rgbColor() {
-        int color = portrait.get().rgbColor();
+        int color = announcement.get().rgbColor();
         return Bytes.wrap(new byte[] {(byte) (color >> 16), (byte) (color >> 8), (byte) color});
     }
 
     /** UTF-8, filled up with zero bytes. */
     Bytes32 alias() {
-        return Bytes32.wrap(Arrays.copyOf(portrait.get().alias().getBytes(StandardCharsets.UTF_8), Bytes32.SIZE));
+        return Bytes32.wrap(Arrays.copyOf(announcement.get().alias().getBytes(StandardCharsets.UTF_8), Bytes32.SIZE));
     }
 
     /** Descriptors in ascending order; empty if nobody can connect to us. */
     Bytes addresses() {
-        return portrait.get().descriptors();
+        return announcement.get().descriptors();
     }
 
     long nowSeconds() {

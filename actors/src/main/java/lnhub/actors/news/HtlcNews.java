@@ -1,7 +1,7 @@
 package lnhub.actors.news;
 
 import java.util.Optional;
-import lnhub.actors.api.HtlcEvent;
+import lnhub.actors.forward.HtlcEvent;
 import lnhub.protocol.channel.commitment.Origin;
 
 /** What one channel knows of HTLCs. Of one that is forwarded the other channel may be in another process. */

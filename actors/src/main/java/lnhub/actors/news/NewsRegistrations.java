@@ -1,9 +1,9 @@
 package lnhub.actors.news;
 
-import lnhub.actors.api.HtlcEvent;
-import lnhub.actors.api.NodePortrait;
-import lnhub.actors.api.PeerMessage;
+import lnhub.actors.forward.HtlcEvent;
+import lnhub.actors.gossip.AnnouncementFields;
 import lnhub.actors.invoice.ListedInvoice;
+import lnhub.actors.peer.PeerMessage;
 import lnhub.actors.peer.PeerPresence;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.channel.HeldForward;
@@ -41,7 +41,7 @@ public final class NewsRegistrations {
         table.register(799, HtlcNews.Happened.class, 1);
         table.register(810, PeerMessage.class, 1);
         table.register(811, HeldForward.class, 1);
-        table.register(861, NodePortrait.class, 1);
+        table.register(861, AnnouncementFields.class, 1);
     }
 
     private static int number(HtlcEvent.Cause cause) {

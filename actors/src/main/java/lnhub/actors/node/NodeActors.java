@@ -29,7 +29,6 @@ import lnhub.actors.Questions;
 import lnhub.actors.Reconciler;
 import lnhub.actors.acceptor.Acceptors;
 import lnhub.actors.acceptor.Verdict;
-import lnhub.actors.api.PeerAddress;
 import lnhub.actors.backup.ChannelBackups;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.backup.SavedSplices;
@@ -114,6 +113,7 @@ import lnhub.actors.peer.HtlcDeadlines;
 import lnhub.actors.peer.InitMessages;
 import lnhub.actors.peer.Intake;
 import lnhub.actors.peer.Openings;
+import lnhub.actors.peer.PeerAddress;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.PeerEntity;
 import lnhub.actors.peer.PeerMessages;
@@ -124,6 +124,7 @@ import lnhub.actors.peer.discovery.PeerBootstrap;
 import lnhub.actors.peer.discovery.PermanentPeers;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
+import lnhub.actors.services.OwnAnnouncement;
 import lnhub.actors.storage.PeerBackupSeal;
 import lnhub.actors.storage.PeerStorageService;
 import lnhub.actors.tower.TowerCalls;
@@ -204,7 +205,7 @@ public final class NodeActors {
     private final MissionControl missionControl;
     private final Invoices invoices;
     private final Payments payments;
-    private final OwnPortrait portrait;
+    private final OwnAnnouncement announcement;
     private final FeeServices fees;
     private final PermanentPeers permanentPeers;
     private final OnionRelay onionMessages;
@@ -256,7 +257,7 @@ public final class NodeActors {
         this.feeds = NodeFeeds.start(system, codec, outside.view(), directory, closingListeners,
                 tables.program().isThere());
         directory.onPolicy(ref -> entities.channel(ref).tell(new ChannelCommand.PolicyChanged()));
-        this.portrait = new OwnPortrait(settings.portrait(), feeds.portraits());
+        this.announcement = new OwnAnnouncement(settings.announcement(), feeds.announcements());
         this.gossip = system.systemActorOf(GossipActor.create(gossipServices(codec)), "gossip", GossipMailbox.PROPS);
         new LedgerBackfill(outside.database(), codec).run();
         this.ledger = ledger(codec);
@@ -288,7 +289,7 @@ public final class NodeActors {
                 graph::graph, directory, onionMessages::reaches);
         this.offers = new Offers(settings.chainHash(), seed.secret("offers"), offerInvoices,
                 new OwnPaths(new Messenger(entrances, onionMessages, secrets), graph::peerUpdate,
-                        () -> !portrait.now().addresses().isEmpty(), outside.view()::height),
+                        () -> !announcement.now().addresses().isEmpty(), outside.view()::height),
                 ownOffers, settings.clock(), system.executionContext())
                 .listening(Feed.shared(system, "replies-of-issuers", IssuerReply.class, codec));
         WalletShare share = new WalletShare(directory, settings.channels().claimReserveSat(),
@@ -369,7 +370,7 @@ public final class NodeActors {
         return new GossipServices(nodeSigner,
                 GossipRules.standard(settings.chainHash(), nodeId)
                         .withConfirmations(settings.channels().announceDepth()),
-                features(), portrait::now, outside.chain(), settings.clock(),
+                features(), announcement::now, outside.chain(), settings.clock(),
                 GossipLimits.standard().with(interval, interval.multipliedBy(10)),
                 system.dispatchers().lookup(BLOCKING), graph, id -> directory.idOf(id), outside.mayBeReplaced(),
                 id -> atStart.contains(id) || directory.get(id).isPresent(),
@@ -517,7 +518,7 @@ public final class NodeActors {
                         this::signer, awakening::isOver, acceptors, savedSplices),
                 new ApiServices.ChainAccess(outside.chain(), outside.view(), outside.wallet()),
                 new ApiServices.Network(graph::graph, graph::isSynced, graph.fundings(), graph::peerUpdate,
-                        shortChannelId -> graph.ownUpdate(shortChannelId, nodeId), portrait),
+                        shortChannelId -> graph.ownUpdate(shortChannelId, nodeId), announcement),
                 feeds.forApi(settings.interceptorRequired()), seal, keptBackup, nodeSigner, stop);
     }
 

@@ -4,14 +4,13 @@ import akka.actor.typed.ActorSystem;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import lnhub.actors.BriefFailure;
-import lnhub.actors.api.NodePortrait;
-import lnhub.actors.api.PeerMessage;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.directory.CloseKind;
 import lnhub.actors.directory.ClosingListeners;
 import lnhub.actors.forward.HoldingRelay;
 import lnhub.actors.forward.NodeChannels;
+import lnhub.actors.gossip.AnnouncementFields;
 import lnhub.actors.invoice.InvoiceView;
 import lnhub.actors.invoice.ListedInvoice;
 import lnhub.actors.ledger.LedgerList;
@@ -21,6 +20,7 @@ import lnhub.actors.news.Feed;
 import lnhub.actors.news.HtlcNews;
 import lnhub.actors.news.HtlcReports;
 import lnhub.actors.payment.PaymentView;
+import lnhub.actors.peer.PeerMessage;
 import lnhub.actors.peer.PeerPresence;
 import lnhub.actors.services.ApiServices;
 import lnhub.persistence.kryo.KryoCodec;
@@ -35,12 +35,12 @@ import org.slf4j.LoggerFactory;
  * @param held  HTLCs on which programs beside the node decide
  * @param heard what peers say to such programs
  * @param said  what the programs say to peers: whichever process has the connection takes it
- * @param portraits what the operator wants the node to say of itself
+ * @param announcements what the operator wants the node to say of itself
  */
 public record NodeFeeds(Feed<Tip> blocks, Feed<PeerPresence> peers, Feed<ChannelNews> channels,
         Feed<ListedInvoice> invoices, Feed<PaymentView> payments, Feed<HtlcNews> htlcs, Feed<Bytes32> transactions,
         Feed<HeldForward> held, Feed<PeerMessage> heard, Feed<PeerMessage> said,
-        Feed<NodePortrait> portraits) {
+        Feed<AnnouncementFields> announcements) {
     private static final Logger LOG = LoggerFactory.getLogger(NodeFeeds.class);
     private static final long LIST_AGAIN_SECONDS = 5;
 
@@ -60,7 +60,7 @@ public record NodeFeeds(Feed<Tip> blocks, Feed<PeerPresence> peers, Feed<Channel
                 Feed.shared(system, "held-forwards", HeldForward.class, codec),
                 Feed.shared(system, "messages-of-peers", PeerMessage.class, codec),
                 Feed.shared(system, "messages-to-peers", PeerMessage.class, codec),
-                Feed.shared(system, "portraits", NodePortrait.class, codec));
+                Feed.shared(system, "portraits", AnnouncementFields.class, codec));
         if (decided) {
             feeds.held().expectBack();
         }

@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import lnhub.actors.api.NodePortrait;
+import lnhub.actors.gossip.AnnouncementFields;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
@@ -51,7 +51,7 @@ public record NodeSettings(String alias, int rgbColor, List<String> addresses, B
     }
 
     /** What it says of itself until it is told otherwise. */
-    NodePortrait portrait() {
-        return new NodePortrait(alias, rgbColor, addresses);
+    AnnouncementFields announcement() {
+        return new AnnouncementFields(alias, rgbColor, addresses);
     }
 }

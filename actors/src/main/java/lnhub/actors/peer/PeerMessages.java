@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import lnhub.actors.api.PeerMessage;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.wire.UnknownMessage;
 import org.slf4j.Logger;

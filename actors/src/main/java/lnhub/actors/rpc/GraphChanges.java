@@ -5,38 +5,52 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import lnhub.actors.api.ChangedPolicy;
-import lnhub.actors.api.GraphChange;
-import lnhub.actors.api.SpentChannel;
+import java.util.function.Function;
 import lnhub.actors.news.Feed;
-import lnhub.actors.news.Source;
+import lnhub.actors.rpc.GraphQueries.Edge;
 import lnhub.actors.services.ApiServices;
+import lnhub.protocol.wire.NodeAnnouncement;
 import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Graph;
 import lnhub.routing.graph.Node;
 
 /** Tells once a second how the graph has changed, and looks at it only while somebody wants to know. */
-final class GraphChanges implements Source<GraphChange> {
+public final class GraphChanges {
     private static final Duration EVERY = Duration.ofSeconds(1);
     /** What is told at once: the first hour of a node brings the whole network. */
     private static final int MOST = 100;
 
     private final ApiServices services;
-    private final GraphQueries queries;
-    private final Feed<GraphChange> feed;
+    private final Function<Channel, Edge> edges;
+    private final Feed<Batch> feed;
     private Optional<Graph> told = Optional.empty();
 
-    GraphChanges(ApiServices services, GraphQueries queries) {
+    public record Batch(List<Change> changes) {
+    }
+
+    public sealed interface Change {
+    }
+
+    public record NodeAnnounced(NodeAnnouncement announcement) implements Change {
+    }
+
+    public record ChannelUpdated(Edge edge, int direction) implements Change {
+    }
+
+    /** @param height of the block that has spent its funding output */
+    public record ChannelSpent(Edge edge, int height) implements Change {
+    }
+
+    GraphChanges(ApiServices services, Function<Channel, Edge> edges) {
         this.services = services;
-        this.queries = queries;
-        this.feed = Feed.local(services.system(), "graph", GraphChange.class);
+        this.edges = edges;
+        this.feed = Feed.local(services.system(), "graph", Batch.class);
         services.system().scheduler().scheduleWithFixedDelay(EVERY, EVERY,
                 () -> services.tables().blocking().execute(this::look), services.system().executionContext());
     }
 
-    @Override
-    public synchronized Runnable listen(Consumer<GraphChange> listener) {
+    synchronized Runnable listen(Consumer<Batch> listener) {
         told = told.or(() -> Optional.of(services.network().graph().get()));
         return feed.listen(listener);
     }
@@ -52,7 +66,7 @@ final class GraphChanges implements Source<GraphChange> {
     }
 
     private void compare(Graph before, Graph now) {
-        List<GraphChange> changes = new ArrayList<>();
+        List<Change> changes = new ArrayList<>();
         for (Channel channel : now.channels()) {
             Optional<Channel> was = before.channel(channel.shortChannelId());
             if (was.orElse(null) != channel) {
@@ -62,25 +76,23 @@ final class GraphChanges implements Source<GraphChange> {
         for (Node node : now.nodes()) {
             if (node.announced().isPresent()
                     && !before.node(node.nodeId()).flatMap(Node::announced).equals(node.announced())) {
-                changes.add(new GraphChange(List.of(GraphQueries.node(node)), List.of(), List.of()));
+                changes.add(new NodeAnnounced(node.announcement().orElseThrow()));
             }
         }
         for (int i = 0; i < changes.size(); i += MOST) {
-            feed.tell(GraphChange.of(changes.subList(i, Math.min(i + MOST, changes.size()))));
+            feed.tell(new Batch(changes.subList(i, Math.min(i + MOST, changes.size()))));
         }
     }
 
-    private void changed(Optional<Channel> was, Channel channel, List<GraphChange> changes) {
+    private void changed(Optional<Channel> was, Channel channel, List<Change> changes) {
         for (int direction : List.of(0, 1)) {
             Optional<Direction> update = channel.direction(direction);
             if (update.isPresent() && !was.flatMap(known -> known.direction(direction)).equals(update)) {
-                changes.add(new GraphChange(List.of(),
-                        List.of(new ChangedPolicy(queries.edge(channel), direction == 1)), List.of()));
+                changes.add(new ChannelUpdated(edges.apply(channel), direction));
             }
         }
         if (channel.isSpent() && !was.map(Channel::isSpent).orElse(false)) {
-            changes.add(new GraphChange(List.of(), List.of(), List.of(
-                    new SpentChannel(queries.edge(channel), channel.spentHeight().orElseThrow().intValue()))));
+            changes.add(new ChannelSpent(edges.apply(channel), channel.spentHeight().orElseThrow().intValue()));
         }
     }
 }

@@ -1,165 +1,118 @@
 package lnhub.actors.rpc;
 
-import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
-import lnhub.actors.api.GraphChange;
-import lnhub.actors.api.GraphEdge;
-import lnhub.actors.api.GraphNode;
-import lnhub.actors.api.NetworkNode;
-import lnhub.actors.api.NodePortrait;
-import lnhub.actors.api.Policy;
-import lnhub.actors.api.RoutingApi.InboundFee;
+import java.util.function.Function;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.forward.NodeChannel;
-import lnhub.actors.news.Source;
+import lnhub.actors.gossip.AnnouncementFields;
 import lnhub.actors.services.ApiServices;
-import lnhub.actors.services.NodeFacts;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
-import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
-import lnhub.protocol.units.VisibleText;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.Features;
-import lnhub.protocol.wire.MalformedMessage;
-import lnhub.protocol.wire.NodeAddress;
 import lnhub.protocol.wire.NodeAnnouncement;
 import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Graph;
 import lnhub.routing.graph.Node;
 
-/** The network as gossip has it. */
+/** The network graph, and our own unannounced channels as if they were in it. */
 public final class GraphQueries {
-    /** Anybody can announce 146 for each of his nodes. */
-    private static final int MAX_ADDRESSES = 8;
     private final ApiServices services;
-    private final Source<GraphChange> changes;
+    private final GraphChanges changes;
+
+    /**
+     * A channel of the graph, or an unannounced one of ours.
+     *
+     * @param nodes the smaller key first; its index is the direction of its channel_update (BOLT 7)
+     * @param updates by direction
+     */
+    public record Edge(ShortChannelId id, Optional<OutPoint> funding, long capacitySat, List<PublicKey> nodes,
+            List<Optional<ChannelUpdate>> updates) {
+    }
+
+    /**
+     * @param self what we would announce, if it is our own node and the graph has no announcement of it yet
+     * @param unannounced our channels with it that the graph does not have; all of them for our own node
+     */
+    public record NodeEntry(Optional<NodeAnnouncement> announcement, Optional<AnnouncementFields> self,
+            List<Channel> channels, List<NodeChannel> unannounced) {
+    }
 
     public GraphQueries(ApiServices services) {
         this.services = services;
-        this.changes = new GraphChanges(services, this);
+        this.changes = new GraphChanges(services, this::edge);
     }
 
-    public CompletionStage<lnhub.actors.api.Graph> describe() {
-        return services.tables().ask(() -> {
-            Graph graph = services.network().graph().get();
-            return new lnhub.actors.api.Graph(
-                    StreamSupport.stream(graph.nodes().spliterator(), false).map(GraphQueries::node).toList(),
-                    StreamSupport.stream(graph.channels().spliterator(), false)
-                            .map(channel -> edge(channel, services)).toList());
-        });
+    /** Gives a snapshot of the whole graph to the reader, on a thread that may be busy for seconds. */
+    public <T> CompletionStage<T> read(Function<Graph, T> reader) {
+        return services.tables().ask(() -> reader.apply(services.network().graph().get()));
     }
 
-    public static GraphNode node(Node node) {
-        if (node.announcement().isEmpty()) {
-            return new GraphNode(node.nodeId(), "", 0, Instant.EPOCH, List.of(), Features.EMPTY);
-        }
-        NodeAnnouncement announced = node.announcement().get();
-        byte[] rgb = announced.rgbColor().unsafeArray();
-        return new GraphNode(node.nodeId(), VisibleText.alias(announced.alias()),
-                (rgb[0] & 0xFF) << 16 | (rgb[1] & 0xFF) << 8 | rgb[2] & 0xFF,
-                Instant.ofEpochSecond(announced.timestamp()), addresses(announced.addresses()), announced.features());
+    /** The features that we announce. */
+    public Features features() {
+        return services.facts().features();
     }
 
-    private static List<String> addresses(Bytes descriptors) {
-        try {
-            return NodeAddress.decode(descriptors).stream().limit(MAX_ADDRESSES).map(address ->
-                    (address.host().contains(":") ? "[" + address.host() + "]" : address.host()) + ":" + address.port())
-                    .toList();
-        } catch (MalformedMessage malformed) {
-            return List.of();
-        }
-    }
-
-    public static GraphEdge edge(Channel channel, ApiServices services) {
-        ShortChannelId id = channel.shortChannelId();
-        return new GraphEdge(id, services.channels().all().get(id).map(ours -> ours.funding().outPoint())
-                .or(() -> services.network().fundings().funding(id)), channel.nodeId(0), channel.nodeId(1),
-                channel.capacitySat(), channel.direction(0).map(Direction::update).map(GraphQueries::policy),
-                channel.direction(1).map(Direction::update).map(GraphQueries::policy));
-    }
-
-    public GraphEdge edge(Channel channel) {
-        return edge(channel, services);
-    }
-
-    static Policy policy(ChannelUpdate update) {
-        return new Policy(update.cltvExpiryDelta(), clamped(update.htlcMinimumMsat()),
-                clamped(update.htlcMaximumMsat()), update.feeBaseMsat(), update.feeProportionalMillionths(),
-                shown(lnhub.routing.forward.InboundFee.of(update)), Direction.isDisabled(update),
-                Instant.ofEpochSecond(update.timestamp()));
-    }
-
-    static InboundFee shown(lnhub.routing.forward.InboundFee fee) {
-        return new InboundFee(fee.baseMsat(), fee.proportionalMillionths());
-    }
-
-    private static long clamped(long unsigned) {
-        return unsigned < 0 ? Long.MAX_VALUE : unsigned;
-    }
-
-    public CompletionStage<NetworkNode> node(PublicKey nodeId) {
+    public NodeEntry node(PublicKey nodeId) {
         Graph graph = services.network().graph().get();
-        Optional<Node> known = graph.node(nodeId);
+        Optional<Node> node = graph.node(nodeId);
         boolean isSelf = nodeId.equals(services.facts().nodeId());
-        GraphNode node = known.filter(told -> !isSelf || told.announcement().isPresent()).map(GraphQueries::node)
-                .or(() -> isSelf ? Optional.of(self()) : Optional.empty())
-                .orElseThrow(() -> Refusals.notFound("unable to find node"));
-        List<GraphEdge> channels = known.stream().flatMap(told -> told.channels().stream())
-                .flatMap(id -> graph.channel(id).stream())
-                .map(channel -> GraphQueries.edge(channel, services)).toList();
-        List<NodeChannel> hidden = services.channels().all().all().stream()
-                .filter(ours -> isSelf || ours.peer().equals(nodeId))
-                .filter(ours -> graph.channel(ours.shortChannelId()).isEmpty()).toList();
-        return CompletableFuture.completedFuture(new NetworkNode(node, channels.size() + hidden.size(),
-                channels.stream().mapToLong(GraphEdge::capacitySat).sum()
-                        + hidden.stream().mapToLong(ours -> ours.funding().capacitySat()).sum(), channels));
+        if (node.isEmpty() && !isSelf) {
+            throw Refusals.notFound("unable to find node");
+        }
+        Optional<NodeAnnouncement> announcement = node.flatMap(Node::announcement);
+        Collection<NodeChannel> ours = isSelf ? services.channels().all().all()
+                : services.channels().all().with(nodeId);
+        return new NodeEntry(announcement, isSelf && announcement.isEmpty() ? Optional.of(self()) : Optional.empty(),
+                node.stream().flatMap(known -> known.channels().stream()).flatMap(id -> graph.channel(id).stream())
+                        .toList(),
+                ours.stream().filter(channel -> graph.channel(channel.shortChannelId()).isEmpty()).toList());
     }
 
-    /** A node that has no public channel yet is not in the graph. */
-    private GraphNode self() {
-        NodeFacts facts = services.facts();
-        NodePortrait self = services.network().portrait().now();
-        return new GraphNode(facts.nodeId(), self.alias(), self.rgbColor(), Instant.EPOCH,
-                NodeQueries.uris(services).stream().map(uri -> uri.substring(uri.indexOf('@') + 1)).toList(),
-                facts.features());
+    private AnnouncementFields self() {
+        AnnouncementFields self = services.network().announcement().now();
+        return new AnnouncementFields(self.alias(), self.rgbColor(), !self.addresses().isEmpty() ? self.addresses()
+                : services.facts().uris().stream().map(uri -> uri.substring(uri.indexOf('@') + 1)).toList());
     }
 
-    public CompletionStage<GraphEdge> channel(ShortChannelId shortChannelId) {
-        return CompletableFuture.completedFuture(services.network().graph().get().channel(shortChannelId)
-                .map(channel -> GraphQueries.edge(channel, services))
-                .or(() -> services.channels().all().get(shortChannelId).map(this::hidden))
-                .orElseThrow(() -> Refusals.notFound("edge not found")));
+    public Optional<Edge> channel(ShortChannelId id) {
+        return services.network().graph().get().channel(id).map(this::edge)
+                .or(() -> services.channels().all().get(id).map(this::edge));
     }
 
-    public CompletionStage<GraphEdge> channel(OutPoint funding) {
-        Stream<ShortChannelId> ours = services.channels().all().all().stream()
-                .filter(channel -> channel.isAt(funding)).map(NodeChannel::shortChannelId);
-        return channel(Stream.concat(ours, services.network().fundings().channel(funding).stream()).findFirst()
-                .orElseThrow(() -> Refusals.notFound("edge not found")));
+    public Optional<Edge> channel(OutPoint funding) {
+        return services.channels().all().all().stream().filter(channel -> channel.isAt(funding))
+                .map(NodeChannel::shortChannelId).findFirst().or(() -> services.network().fundings().channel(funding))
+                .flatMap(this::channel);
     }
 
-    /** A channel of ours that only its two ends know of. */
-    private GraphEdge hidden(NodeChannel channel) {
-        PublicKey self = services.facts().nodeId();
+    public Edge edge(Channel channel) {
         ShortChannelId id = channel.shortChannelId();
-        boolean first = self.compareTo(channel.peer()) < 0;
-        Optional<Policy> ours = services.network().ownUpdates().apply(id).map(GraphQueries::policy);
-        Optional<Policy> theirs = services.network().peerUpdates().apply(id).map(GraphQueries::policy);
-        return new GraphEdge(id, Optional.of(channel.funding().outPoint()), first ? self : channel.peer(),
-                first ? channel.peer() : self, channel.funding().capacitySat(), first ? ours : theirs,
-                first ? theirs : ours);
+        Optional<OutPoint> funding = services.channels().all().get(id).map(ours -> ours.funding().outPoint())
+                .or(() -> services.network().fundings().funding(id));
+        return new Edge(id, funding, channel.capacitySat(), List.of(channel.nodeId(0), channel.nodeId(1)),
+                List.of(channel.direction(0).map(Direction::update), channel.direction(1).map(Direction::update)));
     }
 
-    public Subscription changes(Updates<GraphChange> updates) {
+    private Edge edge(NodeChannel channel) {
+        ShortChannelId id = channel.shortChannelId();
+        List<PublicKey> nodes = List.of(services.facts().nodeId(), channel.peer());
+        List<Optional<ChannelUpdate>> updates =
+                List.of(services.network().ownUpdates().apply(id), services.network().peerUpdates().apply(id));
+        boolean sorted = nodes.getFirst().compareTo(nodes.getLast()) < 0;
+        return new Edge(id, Optional.of(channel.funding().outPoint()), channel.funding().capacitySat(),
+                sorted ? nodes : nodes.reversed(), sorted ? updates : updates.reversed());
+    }
+
+    /** What gossip brings from now on, and which public channels are spent. */
+    public Subscription changes(Updates<GraphChanges.Batch> updates) {
         return changes.listen(updates::next)::run;
     }
 }

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import lnhub.actors.api.PeerMessage;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Updates;
+import lnhub.actors.peer.PeerMessage;
 
 /** What peers say to one program, no faster than it reads: strangers may say at once what would end its stream. */
 final class HeardMessages {

@@ -1,7 +1,6 @@
 package lnhub.actors.rpc;
 
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,13 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import lnhub.actors.api.Forward;
-import lnhub.actors.api.ForwardingPage;
-import lnhub.actors.api.ForwardingQuery;
-import lnhub.actors.api.HtlcEvent;
-import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
+import lnhub.actors.forward.HtlcEvent;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.services.ApiServices;
@@ -30,45 +25,69 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.units.VisibleText;
 
-/** The forwarding history, with the names that the network has for our channels. */
-public final class HistoryQueries implements RecentForwardsApi {
+/** The forwarding history, with the short channel ids of our channels, and HTLC events as they happen. */
+public final class HistoryQueries {
+    public static final int MAX_PAGE = ForwardingHistory.MAX_LIMIT;
     private static final ShortChannelId UNKNOWN = new ShortChannelId(0);
     private static final int MAX_CHANNELS = 10_000;
 
     private final ApiServices services;
     private final HtlcEvents htlcs;
 
+    /**
+     * @param toMs exclusive
+     * @param limit 1 to {@link #MAX_PAGE}
+     * @param incoming by one of which they came; empty: by any. Likewise {@code outgoing}
+     */
+    public record Query(long fromMs, long toMs, long offset, int limit, Set<ShortChannelId> incoming,
+            Set<ShortChannelId> outgoing, boolean withAliases) {
+    }
+
+    /** @param forwards oldest first @param aliases of the peers of their channels, closed ones too, where known */
+    public record Page(List<Forward> forwards, Map<ShortChannelId, String> aliases) {
+    }
+
+    /** A settled forward. A channel whose id is not known any more has 0. */
+    public record Forward(ForwardingHistory.Forward row, ShortChannelId incoming, ShortChannelId outgoing) {
+    }
+
+    /**
+     * @param code of BOLT 4; 0 where a later node has failed them
+     * @param channel by which they were to leave; 0 if there is none
+     */
+    public record Failures(int code, HtlcEvent.Cause cause, ShortChannelId channel, long times) {
+    }
+
     public HistoryQueries(ApiServices services) {
         this.services = services;
         this.htlcs = new HtlcEvents(services.channels().all(), services.news().htlcs());
     }
 
-    public CompletionStage<ForwardingPage> page(ForwardingQuery query) {
-        Refusals.within("limit", query.limit(), 1, ForwardingHistory.MAX_LIMIT);
+    public CompletionStage<Page> page(Query query) {
         Refusals.within("offset", query.offset(), 0, Integer.MAX_VALUE);
         Refusals.within("the number of channels", query.incoming().size() + query.outgoing().size(), 0, MAX_CHANNELS);
-        long fromMs = Refusals.read("start", query.start(), HistoryQueries::millis);
-        long toMs = Refusals.read("end", query.end(), HistoryQueries::millis);
         return services.tables().ask(() -> {
             List<Bytes32> incoming = refs(query.incoming());
             List<Bytes32> outgoing = refs(query.outgoing());
             if (incoming.isEmpty() != query.incoming().isEmpty() || outgoing.isEmpty() != query.outgoing().isEmpty()) {
-                return new ForwardingPage(List.of(), Map.of());
+                return new Page(List.of(), Map.of());
             }
             Map<Bytes32, ShortChannelId> names = new HashMap<>();
             List<Forward> forwards = named(services.tables().history()
-                    .page(fromMs, toMs, query.offset(), query.limit(), incoming, outgoing), names);
-            return new ForwardingPage(forwards, closedAliases(names));
+                    .page(query.fromMs(), query.toMs(), query.offset(), query.limit(), incoming, outgoing), names);
+            return new Page(forwards, query.withAliases() ? aliases(names) : Map.of());
         });
     }
 
-    private Map<ShortChannelId, String> closedAliases(Map<Bytes32, ShortChannelId> names) throws SQLException {
-        Map<ShortChannelId, String> aliases = new HashMap<>();
+    /** The graph may have forgotten the peers of closed channels; the books have not. */
+    private Map<ShortChannelId, String> aliases(Map<Bytes32, ShortChannelId> names) throws SQLException {
+        Map<ShortChannelId, String> aliases =
+                new HashMap<>(new AliasQueries(services).peerAliases(Set.copyOf(names.values())));
         for (Map.Entry<Bytes32, ShortChannelId> name : names.entrySet()) {
             ChannelRef ref = new ChannelRef(name.getKey());
             if (services.channels().all().get(ref).isEmpty() && !name.getValue().equals(UNKNOWN)) {
                 services.tables().books().peers().aliasOf(ref)
-                        .ifPresent(alias -> aliases.put(name.getValue(), VisibleText.alias(alias)));
+                        .ifPresent(alias -> aliases.putIfAbsent(name.getValue(), VisibleText.alias(alias)));
             }
         }
         return aliases;
@@ -78,19 +97,17 @@ public final class HistoryQueries implements RecentForwardsApi {
             throws SQLException {
         List<Forward> forwards = new ArrayList<>();
         for (ForwardingHistory.Forward row : rows) {
-            forwards.add(new Forward(name(row.incomingChannel(), names), name(row.outgoingChannel(), names),
-                    row.incomingHtlc(), row.amountInMsat(), row.amountOutMsat(),
-                    Instant.ofEpochMilli(row.resolvedMs())));
+            forwards.add(new Forward(row, name(row.incomingChannel(), names), name(row.outgoingChannel(), names)));
         }
         return List.copyOf(forwards);
     }
 
-    @Override
+    /** The newest first. */
     public CompletionStage<List<Forward>> latest(int forwards) {
         return services.tables().ask(() -> named(services.tables().history().latest(forwards), new HashMap<>()));
     }
 
-    @Override
+    /** Of the last 24 hours, in all processes; a few seconds late. */
     public CompletionStage<List<Failures>> failures() {
         return services.tables().ask(() -> {
             Map<Bytes32, ShortChannelId> names = new HashMap<>();
@@ -110,14 +127,6 @@ public final class HistoryQueries implements RecentForwardsApi {
                         .map(channel -> channel.ref().value())).distinct().toList();
     }
 
-    private static long millis(Instant instant) {
-        try {
-            return instant.toEpochMilli();
-        } catch (ArithmeticException beyond) {
-            throw new IllegalArgumentException(instant + " is too far away", beyond);
-        }
-    }
-
     private ShortChannelId name(Bytes32 channel, Map<Bytes32, ShortChannelId> names) throws SQLException {
         ShortChannelId known = names.get(channel);
         if (known == null) {
@@ -135,6 +144,7 @@ public final class HistoryQueries implements RecentForwardsApi {
                 .flatMap(ChannelDirectory.Listing::shortChannelId);
     }
 
+    /** Of all HTLCs that this node forwards, sends or receives; {@link HtlcEvent#SUBSCRIBED} at once. */
     public Subscription htlcs(Updates<HtlcEvent> updates) {
         updates.next(HtlcEvent.SUBSCRIBED);
         return htlcs.listen(updates::next)::run;

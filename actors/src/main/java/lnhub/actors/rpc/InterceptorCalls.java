@@ -1,6 +1,5 @@
 package lnhub.actors.rpc;
 
-import lnhub.actors.api.Decider;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Updates;
 import lnhub.actors.forward.HoldingRelay;
@@ -35,13 +34,17 @@ public final class InterceptorCalls {
         }
     }
 
-    public Decider decideForwards(Updates<HeldForward> forwards) {
+    /**
+     * Until it is cancelled, each HTLC that any process would forward is held for it, and fails by itself at
+     * {@link HeldForward#failedAt}. There is only one: a second would resume what the first has paid for.
+     */
+    public Interceptor connect(Updates<HeldForward> forwards) {
         if (services.news().plugins().decided().getAsBoolean()) {
             throw new Refused(Refused.Code.ALREADY_EXISTS, "interceptor already exists");
         }
         note.write(true);
-        ForwardDecider program = ForwardDecider.start(services, forwards, () -> note.write(false));
-        note.repeatWhile(program::isConnected);
-        return program;
+        Interceptor interceptor = Interceptor.start(services, forwards, () -> note.write(false));
+        note.repeatWhile(interceptor::isConnected);
+        return interceptor;
     }
 }

@@ -14,10 +14,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import lnhub.actors.BriefFailure;
-import lnhub.actors.api.Place;
 import lnhub.actors.directory.DirectoryLog;
 import lnhub.actors.directory.Tables;
 import lnhub.actors.forward.HoldingRelay;
+import lnhub.actors.rpc.Interceptor.HtlcKey;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -44,7 +44,7 @@ final class LastPreimages {
     private final BiConsumer<ChannelRef, Command> tell;
     private final Deque<Given> given = new ArrayDeque<>();
 
-    private record Given(Place place, Optional<ChannelRef> channel, Bytes32 preimage, long atNanos) {
+    private record Given(HtlcKey place, Optional<ChannelRef> channel, Bytes32 preimage, long atNanos) {
     }
 
     LastPreimages(ActorSystem<?> system, Tables tables, BiConsumer<ChannelRef, Command> tell) {
@@ -54,12 +54,12 @@ final class LastPreimages {
     }
 
     /** @param channel empty where this process does not know it: it has no host now, or closes in another one */
-    synchronized void given(Place place, Optional<ChannelRef> channel, Bytes32 preimage) {
+    synchronized void given(HtlcKey place, Optional<ChannelRef> channel, Bytes32 preimage) {
         if (given.isEmpty()) {
             remindLater();
         }
         given.add(new Given(place, channel, preimage, System.nanoTime()));
-        if (given.size() > ForwardDecider.MOST) {
+        if (given.size() > Interceptor.MOST) {
             given.remove();
         }
     }

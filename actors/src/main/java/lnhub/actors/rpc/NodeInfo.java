@@ -2,9 +2,9 @@ package lnhub.actors.rpc;
 
 import java.time.Instant;
 import java.util.List;
-import lnhub.actors.api.NodePortrait;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.directory.ChannelSummary;
+import lnhub.actors.gossip.AnnouncementFields;
 import lnhub.actors.services.NodeFacts;
 
 /**
@@ -14,7 +14,7 @@ import lnhub.actors.services.NodeFacts;
  * @param peers how many are connected
  * @param uris nodeId@host:port
  */
-public record NodeInfo(NodeFacts facts, NodePortrait announced, Tip tip, Instant blockTime, boolean syncedToChain,
+public record NodeInfo(NodeFacts facts, AnnouncementFields announced, Tip tip, Instant blockTime, boolean syncedToChain,
         boolean syncedToGraph, List<ChannelSummary> channels, int peers, List<String> uris) {
     public int blockHeight() {
         return tip.height();

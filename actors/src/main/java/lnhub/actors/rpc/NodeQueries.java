@@ -39,7 +39,7 @@ public final class NodeQueries {
                         ? CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(failure));
         CompletionStage<Chainside> chainside = synced.thenCombine(blockTime(tip), Chainside::new);
         return services.channels().members().summaries().thenCombine(peerCount(), (channels, peers) ->
-                chainside.thenApply(chain -> new NodeInfo(facts(), services.network().portrait().now(), tip,
+                chainside.thenApply(chain -> new NodeInfo(facts(), services.network().announcement().now(), tip,
                         chain.blockTime(), chain.synced(), services.network().isSynced().getAsBoolean(), channels,
                         peers, uris(services)))).thenCompose(info -> info);
     }
@@ -61,7 +61,7 @@ public final class NodeQueries {
     }
 
     static List<String> uris(ApiServices services) {
-        List<String> told = services.network().portrait().now().addresses();
+        List<String> told = services.network().announcement().now().addresses();
         return told.isEmpty() ? services.facts().uris()
                 : told.stream().map(address -> services.facts().nodeId() + "@" + address).toList();
     }

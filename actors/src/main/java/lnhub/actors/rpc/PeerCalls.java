@@ -12,26 +12,29 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.Peer;
-import lnhub.actors.api.PeerEvent;
-import lnhub.actors.api.PeerMessage;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.directory.ChannelSummary;
 import lnhub.actors.directory.ShownConnection;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.peer.PeerMessage;
+import lnhub.actors.peer.PeerPresence;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
 import lnhub.persistence.tables.PermanentPeerTable;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.wire.Features;
+import lnhub.protocol.units.Bytes;
 
 /** Lists, connects and disconnects peers, and exchanges custom messages with them. */
 public final class PeerCalls {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
 
     private final ApiServices services;
+
+    /** A connected peer. */
+    public record Peer(ShownConnection connection, PeerCommand.Status status, List<ChannelSummary> channels) {
+    }
 
     public PeerCalls(ApiServices services) {
         this.services = services;
@@ -60,16 +63,7 @@ public final class PeerCalls {
             List<ChannelSummary> channels) {
         return AskPattern.ask(services.channels().peers().apply(nodeId), PeerCommand.Query::new, ANSWER_WITHIN,
                 services.system().scheduler()).thenApply(status -> status.connected()
-                        ? Optional.of(peer(current(connections, status), status, channels)) : Optional.empty());
-    }
-
-    private static Peer peer(ShownConnection connection, PeerCommand.Status status, List<ChannelSummary> channels) {
-        long sentMsat = channels.stream().mapToLong(ChannelSummary::sentMsat).sum();
-        long receivedMsat = channels.stream().mapToLong(ChannelSummary::receivedMsat).sum();
-        return new Peer(connection.nodeId(), connection.remote().host(), connection.remote().port(),
-                connection.incoming(), connection.bytesSent(), connection.bytesReceived(), sentMsat / 1000,
-                receivedMsat / 1000, connection.ping(), status.reconnects(),
-                status.features().orElse(Features.EMPTY));
+                        ? Optional.of(new Peer(current(connections, status), status, channels)) : Optional.empty());
     }
 
     /** While one connection replaces another there are both, maybe in two processes: the entity knows which is used. */
@@ -79,11 +73,14 @@ public final class PeerCalls {
                 .orElse(connections.getLast());
     }
 
+    /**
+     * Completes when init messages have been exchanged; refuses with ALREADY_EXISTS when already connected.
+     *
+     * @param permanent whether the peer is dialled from now on whenever it is away, whatever becomes of this attempt
+     */
     public CompletionStage<Void> connect(PublicKey nodeId, String host, int port, Duration timeout, boolean permanent) {
         Refusals.check(!nodeId.equals(services.facts().nodeId()), "this is the node's own id");
         Refusals.check(!host.isBlank() && host.length() <= 255, "host must be 1 to 255 characters");
-        Refusals.within("port", port, 1, 65_535);
-        Refusals.check(timeout.isPositive(), "timeout must be positive");
         if (!permanent) {
             return dial(nodeId, host, port, timeout, "");
         }
@@ -124,6 +121,7 @@ public final class PeerCalls {
         };
     }
 
+    /** Also undoes a permanent {@link #connect}. The peer may come back after a minute. */
     public CompletionStage<Void> disconnect(PublicKey nodeId) {
         CompletionStage<PeerCommand.Answer> answer = AskPattern.ask(services.channels().peers().apply(nodeId),
                 PeerCommand.Disconnect::new, ANSWER_WITHIN, services.system().scheduler());
@@ -137,20 +135,20 @@ public final class PeerCalls {
         });
     }
 
-    public Subscription events(Updates<PeerEvent> updates) {
-        return services.news().peers().map(peer -> new PeerEvent(peer.nodeId(),
-                peer.online())).listen(updates::next)::run;
+    public Subscription events(Updates<PeerPresence> updates) {
+        return services.news().peers().listen(updates::next)::run;
     }
 
-    public CompletionStage<Void> send(PeerMessage message) {
-        Refusals.within("type", message.type(), PeerMessage.FIRST_TYPE, 0xFFFF);
-        Refusals.within("the number of bytes in data", message.data().length(), 0, PeerMessage.MAX_BYTES);
-        return AskPattern.ask(services.channels().peers().apply(message.peer()), PeerCommand.Query::new,
+    /** Sends a custom message. Nothing tells whether the peer has read it. */
+    public CompletionStage<Void> send(PublicKey peer, long type, Bytes data) {
+        Refusals.within("type", type, PeerMessage.FIRST_TYPE, 0xFFFF);
+        Refusals.within("the number of bytes in data", data.length(), 0, PeerMessage.MAX_BYTES);
+        return AskPattern.ask(services.channels().peers().apply(peer), PeerCommand.Query::new,
                 ANSWER_WITHIN, services.system().scheduler()).thenApply(status -> {
                     if (!status.connected()) {
                         throw Refusals.notFound("peer is not connected");
                     }
-                    services.news().plugins().say().accept(message);
+                    services.news().plugins().say().accept(new PeerMessage(peer, (int) type, data));
                     return null;
                 });
     }

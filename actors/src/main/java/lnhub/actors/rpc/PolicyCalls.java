@@ -3,72 +3,87 @@ package lnhub.actors.rpc;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.api.ChannelFee;
-import lnhub.actors.api.FeeReport;
-import lnhub.actors.api.PolicyFailure;
-import lnhub.actors.api.PolicyUpdate;
 import lnhub.actors.api.Refused;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.forward.NodeChannels;
+import lnhub.actors.forward.PolicyUpdate;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.routing.forward.ForwardLimits;
-import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.graph.Direction;
 
 /** What we ask for forwarding, and what it has brought. */
 public final class PolicyCalls {
-    private static final long MAX_U32 = 0xFFFF_FFFFL;
     private static final Executor NEXT_LOOK = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
     /** Three seconds. */
     private static final int LOOKS = 150;
 
     private final ApiServices services;
 
+    public record FeeReport(List<NodeChannel> channels, long dayFeesMsat, long weekFeesMsat, long monthFeesMsat) {
+    }
+
+    /**
+     * In millionths of the amount.
+     *
+     * @param theirsPpm empty until the peer has announced it
+     * @param pinned whether the fee engine leaves ours alone
+     */
+    public record FeeRates(long oursPpm, OptionalLong theirsPpm, boolean pinned) {
+    }
+
     public PolicyCalls(ApiServices services) {
         this.services = services;
     }
 
-    /** A policy takes effect once it is stored, so that a restart does not undo what peers were told. */
-    public CompletionStage<List<PolicyFailure>> update(Optional<OutPoint> funding, PolicyUpdate update) {
+    /**
+     * A policy takes effect once it is stored, so that a restart does not undo what peers were told.
+     *
+     * @param funding of the channel to change; empty: all
+     * @return those that could not be changed, with the reason
+     */
+    public CompletionStage<Map<OutPoint, String>> update(Optional<OutPoint> funding, PolicyUpdate update) {
         check(update);
-        List<PolicyFailure> failures = new ArrayList<>();
+        Map<OutPoint, String> failures = new LinkedHashMap<>();
         Map<ChannelRef, RelayPolicy> changes = new LinkedHashMap<>();
         List<NodeChannel> channels = services.channels().all().all().stream()
                 .filter(c -> funding.map(c::isAt).orElse(true))
                 .map(services.channels().all()::withoutEngine).toList();
         if (funding.isPresent() && channels.isEmpty()) {
-            failures.add(new PolicyFailure(funding.get(), "no open channel has this funding output"));
+            failures.put(funding.get(), "no open channel has this funding output");
         }
         for (NodeChannel channel : channels) {
             reason(channel, update).ifPresentOrElse(
-                    reason -> failures.add(new PolicyFailure(channel.funding().outPoint(), reason)),
+                    reason -> failures.put(channel.funding().outPoint(), reason),
                     () -> changes.put(channel.ref(), changed(channel, update)));
         }
         if (changes.isEmpty() && funding.isPresent()) {
-            return CompletableFuture.completedFuture(List.copyOf(failures));
+            return CompletableFuture.completedFuture(failures);
         }
         return services.tables().ask(() -> {
             if (funding.isEmpty()) {
                 services.tables().requireAll(channels);
             }
             services.tables().storePolicies(services.channels().all(), changes);
-            return List.copyOf(failures);
+            return failures;
         }).thenCompose(answer -> shown(channels, changes, LOOKS).thenApply(_ -> answer));
     }
 
@@ -100,17 +115,11 @@ public final class PolicyCalls {
     }
 
     private static void check(PolicyUpdate update) {
-        Refusals.within("the base fee in millisatoshi", update.feeBaseMsat(), 0, MAX_U32);
-        Refusals.within("the fee rate in millionths", update.feeProportionalMillionths(), 0, MAX_U32);
         Refusals.within("the cltv_expiry_delta in blocks", update.cltvExpiryDelta(),
                 ForwardLimits.MIN_CLTV_EXPIRY_DELTA, ForwardLimits.MAX_CLTV_EXPIRY_DELTA);
         update.inbound().ifPresent(fee -> Refusals.check(fee.baseMsat() <= 0 && fee.proportionalMillionths() <= 0,
                 "positive values for inbound fees are not supported: most payers do not know of them, and would not"
                         + " pay them"));
-        update.htlcMinimumMsat().ifPresent(minimum ->
-                Refusals.within("the smallest HTLC in millisatoshi", minimum, 0, Long.MAX_VALUE));
-        update.htlcMaximumMsat().ifPresent(maximum ->
-                Refusals.within("the largest HTLC in millisatoshi", maximum, 1, Long.MAX_VALUE));
     }
 
     /** Why this channel cannot have it: its peer's limits and its capacity bound what it can carry. */
@@ -134,16 +143,23 @@ public final class PolicyCalls {
         return new RelayPolicy(update.feeBaseMsat(), update.feeProportionalMillionths(), update.cltvExpiryDelta(),
                 update.htlcMinimumMsat().orElse(channel.policy().htlcMinimumMsat()),
                 update.htlcMaximumMsat().orElse(services.channels().all().operatorsPolicy(channel).htlcMaximumMsat()),
-                update.inbound().map(fee -> new InboundFee(fee.baseMsat(), fee.proportionalMillionths()))
-                        .orElse(channel.policy().inbound()));
+                update.inbound().orElse(channel.policy().inbound()));
     }
 
-    // --- what it has brought ---
+    /** Of every open channel. */
+    public Map<ShortChannelId, FeeRates> feeRates() {
+        NodeChannels all = services.channels().all();
+        Map<ShortChannelId, FeeRates> rates = new HashMap<>();
+        all.all().forEach(channel -> rates.put(channel.shortChannelId(), new FeeRates(
+                channel.policy().feeProportionalMillionths(),
+                services.network().peerUpdates().apply(channel.shortChannelId()).stream()
+                        .mapToLong(ChannelUpdate::feeProportionalMillionths).findFirst(),
+                all.isPinned(channel.ref()))));
+        return rates;
+    }
 
     public CompletionStage<FeeReport> report() {
-        List<ChannelFee> channels = services.channels().all().all().stream().map(channel -> new ChannelFee(
-                channel.funding().outPoint(), Optional.of(channel.shortChannelId()), channel.policy().feeBaseMsat(),
-                channel.policy().feeProportionalMillionths(), GraphQueries.shown(channel.policy().inbound()))).toList();
+        List<NodeChannel> channels = List.copyOf(services.channels().all().all());
         Instant now = services.facts().clock().instant();
         return services.tables().ask(() -> new FeeReport(channels, feesMsat(now, 1), feesMsat(now, 7),
                 feesMsat(now, 30)));

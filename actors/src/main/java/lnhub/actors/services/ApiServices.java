@@ -11,8 +11,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import lnhub.actors.acceptor.Acceptors;
-import lnhub.actors.api.PeerMessage;
-import lnhub.actors.api.PortraitApi;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.backup.SavedSplices;
 import lnhub.actors.chain.Chain;
@@ -30,6 +28,7 @@ import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.news.ChannelNews;
 import lnhub.actors.news.HtlcNews;
 import lnhub.actors.news.Source;
+import lnhub.actors.peer.PeerMessage;
 import lnhub.actors.peer.PeerPresence;
 import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.crypto.PublicKey;
@@ -113,10 +112,10 @@ public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables,
      * @param isSynced whether it is more than a beginning
      * @param peerUpdates what the other end of a channel of ours asks for relaying to us
      * @param ownUpdates what we ask for there
-     * @param portrait what we say of ourselves
+     * @param announcement what we say of ourselves
      */
     public record Network(Supplier<Graph> graph, BooleanSupplier isSynced, FundingOutputs fundings,
             Function<ShortChannelId, Optional<ChannelUpdate>> peerUpdates,
-            Function<ShortChannelId, Optional<ChannelUpdate>> ownUpdates, PortraitApi portrait) {
+            Function<ShortChannelId, Optional<ChannelUpdate>> ownUpdates, OwnAnnouncement announcement) {
     }
 }

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import lnhub.actors.api.PeerAddress;
+import lnhub.actors.peer.PeerAddress;
 import lnhub.persistence.tables.TowerList;
 import lnhub.protocol.crypto.PublicKey;
 

@@ -1,7 +1,7 @@
 package lnhub.actors.tower;
 
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.PeerAddress;
+import lnhub.actors.peer.PeerAddress;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
 import lnhub.protocol.crypto.PrivateKey;

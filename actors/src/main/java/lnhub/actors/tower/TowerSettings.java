@@ -2,7 +2,7 @@ package lnhub.actors.tower;
 
 import java.time.Duration;
 import java.util.List;
-import lnhub.actors.api.PeerAddress;
+import lnhub.actors.peer.PeerAddress;
 
 /**
  * The section hub.watchtowers.

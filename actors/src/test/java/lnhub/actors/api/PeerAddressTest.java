@@ -3,6 +3,7 @@ package lnhub.actors.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.peer.PeerAddress;
 import lnhub.actors.rpc.TestStates;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

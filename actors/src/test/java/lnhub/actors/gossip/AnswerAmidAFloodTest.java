@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import lnhub.actors.api.NodePortrait;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
@@ -39,7 +38,8 @@ class AnswerAmidAFloodTest extends GossipFixture {
     private final NetworkView view =
             NetworkView.of(rules, Graph.EMPTY.with(Channel.announced(US.announces(ID, A), Party.CAPACITY_SAT)));
     private final PeerSyncs syncs = new PeerSyncs(new GossipServices(US.signer(), rules,
-            Features.of(Features.BASIC_MPP), () -> new NodePortrait("", 0, List.of()), chain, clock, TestNode.LIMITS,
+            Features.of(Features.BASIC_MPP), () -> new AnnouncementFields("", 0, List.of()), chain, clock,
+            TestNode.LIMITS,
             Runnable::run, new GraphView(), id -> id, () -> false), () -> view);
     private final GossipInbox inbox = new GossipInbox(TestNode.LIMITS.inboxBytes(), TestNode.LIMITS.allInboxesBytes());
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import lnhub.actors.api.NodePortrait;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.Features;
@@ -25,7 +24,8 @@ class CrowdInTheGraphTest extends GossipFixture {
     private final GossipRules rules = GossipRules.standard(Party.CHAIN, US.id());
     private final NetworkView view = NetworkView.of(rules, graph());
     private final PeerSyncs syncs = new PeerSyncs(new GossipServices(US.signer(), rules,
-            Features.of(Features.BASIC_MPP), () -> new NodePortrait("", 0, List.of()), chain, clock, TestNode.LIMITS,
+            Features.of(Features.BASIC_MPP), () -> new AnnouncementFields("", 0, List.of()), chain, clock,
+            TestNode.LIMITS,
             Runnable::run, new GraphView(), id -> id, () -> false), () -> view);
     private final List<GossipPeer> peers = new ArrayList<>();
 

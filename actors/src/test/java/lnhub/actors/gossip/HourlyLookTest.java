@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import lnhub.actors.api.NodePortrait;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.ReplyChannelRange;
@@ -23,7 +22,8 @@ class HourlyLookTest extends GossipFixture {
     private final NetworkView view = ((Outcome.Accepted) NetworkView.of(rules, Graph.EMPTY)
             .announcedLocally(A.announces(ID, B), Party.CAPACITY_SAT, NOW)).view();
     private final PeerSyncs syncs = new PeerSyncs(new GossipServices(US.signer(), rules,
-            Features.of(Features.BASIC_MPP), () -> new NodePortrait("", 0, List.of()), chain, clock, TestNode.LIMITS,
+            Features.of(Features.BASIC_MPP), () -> new AnnouncementFields("", 0, List.of()), chain, clock,
+            TestNode.LIMITS,
             Runnable::run, new GraphView(), id -> id, () -> false), () -> view);
 
     private GossipPeer comes(Party party) {

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import lnhub.actors.api.NodePortrait;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.protocol.wire.Features;
@@ -118,7 +117,7 @@ class SaidBeforeTheGraphHadItTest extends GossipFixture {
 
     private TestNode nextHost() {
         GossipServices services = new GossipServices(US.signer(), GossipRules.standard(Party.CHAIN, US.id()),
-                Features.of(Features.BASIC_MPP), () -> new NodePortrait("", 0x010203, List.of()), chain, clock,
+                Features.of(Features.BASIC_MPP), () -> new AnnouncementFields("", 0x010203, List.of()), chain, clock,
                 TestNode.LIMITS, Runnable::run, ofNext, id -> id, mayBeReplaced::get);
         return new TestNode(kit, US, chain, clock, TestNode.LIMITS, Runnable::run, _ -> GossipActor.create(services));
     }

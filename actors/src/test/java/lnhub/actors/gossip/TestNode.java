@@ -16,7 +16,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
-import lnhub.actors.api.NodePortrait;
 import lnhub.actors.messages.ConnectionCommand;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -41,7 +40,7 @@ final class TestNode {
     /** Channels of ours that gossip may not have been told of. */
     final Set<ShortChannelId> ours = ConcurrentHashMap.newKeySet();
     final ActorRef<GossipCommand> gossip;
-    volatile NodePortrait portrait = new NodePortrait("", 0x010203, List.of());
+    volatile AnnouncementFields announcement = new AnnouncementFields("", 0x010203, List.of());
 
     TestNode(ActorTestKit kit, Party party, TestChain chain, Clock clock, GossipLimits limits, Executor judges) {
         this(kit, party, chain, clock, limits, judges, UnaryOperator.identity());
@@ -58,7 +57,7 @@ final class TestNode {
         this.party = party;
         this.gossip = kit.spawn(around.apply(GossipActor.create(new GossipServices(party.signer(),
                 GossipRules.standard(Party.CHAIN, party.id()), Features.of(Features.BASIC_MPP),
-                () -> portrait, chain, clock, limits, judges, graph, id -> aliases.getOrDefault(id, id),
+                () -> announcement, chain, clock, limits, judges, graph, id -> aliases.getOrDefault(id, id),
                 () -> false, ours::contains, store))));
     }
 

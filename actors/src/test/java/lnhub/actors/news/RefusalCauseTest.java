@@ -3,8 +3,8 @@ package lnhub.actors.news;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
-import lnhub.actors.api.HtlcEvent;
 import lnhub.actors.forward.ForwardCounts;
+import lnhub.actors.forward.HtlcEvent;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.rpc.TestStates;
 import lnhub.routing.forward.RelayPolicy;

@@ -3,8 +3,7 @@ package lnhub.actors.rpc;
 import static lnhub.actors.rpc.PluginCallsTest.held;
 
 import java.nio.file.Path;
-import lnhub.actors.api.Decider;
-import lnhub.actors.api.Place;
+import lnhub.actors.rpc.Interceptor.HtlcKey;
 import lnhub.protocol.channel.HeldForward;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,11 +34,11 @@ class AnotherHtlcInAnAnsweredPlaceTest {
 
     @Test
     void theProgramIsAsked() throws Exception {
-        Decider decider = hub.interceptor.decideForwards(forwards);
+        Interceptor decider = hub.interceptor.connect(forwards);
         HeldForward first = held(0);
         hub.feeds.held().tell(first);
         forwards.expect(first);
-        decider.resume(new Place(first.incoming(), 0), 0);
+        decider.resume(new HtlcKey(first.incoming(), 0), 0);
 
         HeldForward other = new HeldForward(first.place(), first.incoming(), 16_016_000, first.expiryIn(),
                 TestStates.bytes32(77), TestStates.id(3), 16_000_000, first.expiryOut(), first.records(),

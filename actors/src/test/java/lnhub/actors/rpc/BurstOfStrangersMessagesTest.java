@@ -7,8 +7,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import lnhub.actors.api.PeerMessage;
 import lnhub.actors.api.Updates;
+import lnhub.actors.peer.PeerMessage;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 

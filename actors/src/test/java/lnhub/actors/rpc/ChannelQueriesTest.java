@@ -157,8 +157,8 @@ class ChannelQueriesTest extends HubFixture {
         TestConnection connection = TestConnection.of(TestStates.PEER, 9, true, 900).openIn(hub.connections);
         hub.know(TestStates.PEER, Optional.of(connection));
         assertThat(TestHub.get(hub.peerCalls.peers())).singleElement().satisfies(peer -> {
-            assertThat(peer.port()).isEqualTo(9);
-            assertThat(peer.bytesReceived()).isEqualTo(901);
+            assertThat(peer.connection().remote().port()).isEqualTo(9);
+            assertThat(peer.connection().bytesReceived()).isEqualTo(901);
         });
         assertThat(TestHub.get(hub.nodeQueries.info()).peers()).isEqualTo(1);
         connection.closeIn(hub.connections);

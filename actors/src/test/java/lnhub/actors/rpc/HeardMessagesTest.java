@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
-import lnhub.actors.api.PeerMessage;
 import lnhub.actors.api.Updates;
+import lnhub.actors.peer.PeerMessage;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import lnhub.actors.api.NetworkNode;
 import lnhub.actors.api.Refused;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.persistence.tables.ChannelDirectory;
@@ -73,36 +73,33 @@ class NetworkCallsTest {
     }
 
     @Test
-    void aNodeOfTheGraphHasItsChannelsAndTheirFundings() throws Exception {
-        NetworkNode found = TestHub.get(network.node(STRANGER));
-        assertThat(found.channelCount()).isEqualTo(1);
-        assertThat(found.capacitySat()).isEqualTo(70_000);
-        assertThat(found.channels().getFirst().channelPoint()).contains(FUNDING);
+    void aNodeOfTheGraphHasItsChannels() {
+        assertThat(network.node(STRANGER).channels()).extracting(Channel::shortChannelId).containsExactly(PUBLIC);
+        assertThat(network.node(STRANGER).unannounced()).isEmpty();
         assertThatThrownBy(() -> network.node(TestStates.key(7))).isInstanceOf(Refused.class)
                 .hasMessage("unable to find node");
     }
 
     /** Before its first public channel nobody else knows it. */
     @Test
-    void theNodeItselfIsAlwaysKnownWithItsHiddenChannels() throws Exception {
-        NetworkNode self = TestHub.get(network.node(TestStates.NODE));
-        assertThat(self.node().alias()).isEqualTo("hub");
-        assertThat(self.node().addresses()).containsExactly("127.0.0.1:9735");
-        assertThat(self.channelCount()).isEqualTo(1);
-        assertThat(self.capacitySat()).isEqualTo(TestStates.CAPACITY_SAT);
-        assertThat(self.channels()).isEmpty();
+    void theNodeItselfIsAlwaysKnownWithItsHiddenChannels() {
+        GraphQueries.NodeEntry own = network.node(TestStates.NODE);
+        assertThat(own.self().orElseThrow().alias()).isEqualTo("hub");
+        assertThat(own.self().orElseThrow().addresses()).containsExactly("127.0.0.1:9735");
+        assertThat(own.unannounced()).extracting(NodeChannel::ref).containsExactly(TestStates.ref(1));
+        assertThat(own.channels()).isEmpty();
     }
 
     @Test
-    void channelsAreFoundByIdAndByFundingOursToo() throws Exception {
-        assertThat(TestHub.get(network.channel(PUBLIC)).capacitySat()).isEqualTo(70_000);
-        assertThat(TestHub.get(network.channel(FUNDING)).shortChannelId()).isEqualTo(PUBLIC);
-        assertThat(TestHub.get(network.channel(TestStates.id(1))).channelPoint()).contains(TestStates.funding(1));
-        var ours = TestHub.get(network.channel(TestStates.funding(1)));
-        assertThat(ours.shortChannelId()).isEqualTo(TestStates.id(1));
-        assertThat(ours.nodeId1()).isLessThan(ours.nodeId2());
-        assertThatThrownBy(() -> network.channel(TestStates.id(2))).hasMessage("edge not found");
-        assertThatThrownBy(() -> network.channel(TestStates.funding(2))).hasMessage("edge not found");
+    void channelsAreFoundByIdAndByFundingOursToo() {
+        assertThat(network.channel(PUBLIC).orElseThrow().funding()).contains(FUNDING);
+        assertThat(network.channel(FUNDING)).isEqualTo(network.channel(PUBLIC));
+        assertThat(network.channel(TestStates.id(1)).orElseThrow().funding()).contains(TestStates.funding(1));
+        var ours = network.channel(TestStates.funding(1)).orElseThrow();
+        assertThat(ours.id()).isEqualTo(TestStates.id(1));
+        assertThat(ours.nodes()).containsExactlyInAnyOrder(TestStates.NODE, TestStates.PEER).isSorted();
+        assertThat(network.channel(TestStates.id(2))).isEmpty();
+        assertThat(network.channel(TestStates.funding(2))).isEmpty();
     }
 
     @Test

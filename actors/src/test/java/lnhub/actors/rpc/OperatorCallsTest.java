@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -14,18 +14,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import lnhub.actors.api.Forward;
-import lnhub.actors.api.ForwardingQuery;
-import lnhub.actors.api.PeerAddress;
-import lnhub.actors.api.PolicyFailure;
-import lnhub.actors.api.PolicyUpdate;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
-import lnhub.actors.api.RoutingApi;
 import lnhub.actors.api.SendCoins;
 import lnhub.actors.api.WalletBalance;
+import lnhub.actors.forward.PolicyUpdate;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.peer.PeerAddress;
 import lnhub.actors.peer.discovery.PermanentPeers;
+import lnhub.actors.rpc.HistoryQueries.Forward;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.persistence.tables.ForwardingHistory;
 import lnhub.protocol.transactions.CoinChoice;
@@ -98,18 +95,18 @@ class OperatorCallsTest {
         try (TestHub hub = new TestHub(folder)) {
             hub.show(1, TestStates.normal(1));
             TestHub.get(hub.policies.update(channel, new PolicyUpdate(7, 8, 40, Optional.empty(), Optional.empty(),
-                    Optional.of(new RoutingApi.InboundFee(-9, -10)))));
+                    Optional.of(new InboundFee(-9, -10)))));
             assertRefused(() -> hub.policies.update(channel, new PolicyUpdate(7, 8, 40, Optional.empty(),
                     Optional.empty(),
-                    Optional.of(new RoutingApi.InboundFee(0, 1)))), Code.INVALID_ARGUMENT, "positive values");
+                    Optional.of(new InboundFee(0, 1)))), Code.INVALID_ARGUMENT, "positive values");
         }
         try (TestHub hub = new TestHub(folder)) {
             hub.show(1, TestStates.normal(1));
             TestHub.get(hub.policies.update(channel, policy(41, Optional.empty(), Optional.empty())));
             assertThat(hub.channels.get(TestStates.ref(1)).orElseThrow().policy().inbound())
                     .isEqualTo(new InboundFee(-9, -10));
-            assertThat(TestHub.get(hub.policies.report()).channels().getFirst().inbound())
-                    .isEqualTo(new RoutingApi.InboundFee(-9, -10));
+            assertThat(TestHub.get(hub.policies.report()).channels().getFirst().policy().inbound())
+                    .isEqualTo(new InboundFee(-9, -10));
         }
     }
 
@@ -120,9 +117,6 @@ class OperatorCallsTest {
             hub.show(2, TestStates.awaitingReady(2));
             assertRefused(() -> hub.policies.update(Optional.empty(), policy(33, Optional.empty(), Optional.empty())),
                     Code.INVALID_ARGUMENT, "must be 34 to 2016, got 33");
-            assertRefused(() -> hub.policies.update(Optional.empty(), new PolicyUpdate(1L << 32, 0, 40,
-                    Optional.empty(),
-                    Optional.empty(), Optional.empty())), Code.INVALID_ARGUMENT, "must be 0 to 4294967295");
             assertThat(reason(hub, 1, Optional.of(1_999L), Optional.empty())).contains("no HTLC below 2000 msat");
             assertThat(reason(hub, 1, Optional.empty(), Optional.of(900_000_001L)))
                     .contains("at most 900000000 msat");
@@ -134,10 +128,10 @@ class OperatorCallsTest {
     }
 
     private static String reason(TestHub hub, int n, Optional<Long> minimum, Optional<Long> maximum) throws Exception {
-        List<PolicyFailure> failures = TestHub.get(hub.policies.update(Optional.of(TestStates.funding(n)),
+        Map<OutPoint, String> failures = TestHub.get(hub.policies.update(Optional.of(TestStates.funding(n)),
                 policy(40, minimum, maximum)));
         assertThat(failures).hasSize(1);
-        return failures.getFirst().reason();
+        return failures.get(TestStates.funding(n));
     }
 
     // --- history ---
@@ -153,27 +147,27 @@ class OperatorCallsTest {
             hub.tables.history().insert(LongStream.range(0, 25).mapToObj(n -> new ForwardingHistory.Forward(
                     TestStates.ref(1).value(), n, TestStates.ref(n == 24 ? 9 : 2).value(), 1_100, 1_000,
                     now - n * day / 2)).toList());
-            List<Forward> page = TestHub.get(hub.history.page(new ForwardingQuery(Instant.EPOCH,
-                    TestHub.NOW, 20, 3, Set.of(), Set.of()))).forwards();
-            assertThat(page).containsExactly(forward(4), forward(3), forward(2));
-            List<Forward> oldest = TestHub.get(hub.history.page(new ForwardingQuery(Instant.EPOCH,
-                    TestHub.NOW, 0, 1, Set.of(), Set.of()))).forwards();
-            assertThat(oldest.getFirst().outgoing()).isEqualTo(new ShortChannelId(0));
-            assertRefused(() -> hub.history.page(new ForwardingQuery(Instant.EPOCH, TestHub.NOW, 0, 50_001,
-                    Set.of(), Set.of())),
-                    Code.INVALID_ARGUMENT, "limit must be 1 to 50000");
+            assertThat(page(hub, 20, 3)).containsExactly(forward(4), forward(3), forward(2));
+            assertThat(page(hub, 0, 1).getFirst().outgoing()).isEqualTo(new ShortChannelId(0));
+            assertThatThrownBy(() -> page(hub, 1L << 31, 1)).hasMessageStartingWith("offset must be 0 to 2147483647");
             assertThat(TestHub.get(hub.history.latest(2))).containsExactly(forward(0), forward(1));
             var report = TestHub.get(hub.policies.report());
             assertThat(List.of(report.dayFeesMsat(), report.weekFeesMsat(), report.monthFeesMsat()))
                     .containsExactly(300L, 1_500L, 2_500L);
             assertThat(report.channels()).singleElement()
-                    .satisfies(fee -> assertThat(fee.feeBaseMsat()).isEqualTo(1_000));
+                    .satisfies(channel -> assertThat(channel.policy().feeBaseMsat()).isEqualTo(1_000));
         }
     }
 
+    private static List<Forward> page(TestHub hub, long offset, int limit) throws Exception {
+        return TestHub.get(hub.history.page(new HistoryQueries.Query(0, TestHub.NOW.toEpochMilli(), offset, limit,
+                Set.of(), Set.of(), false))).forwards();
+    }
+
     private static Forward forward(int n) {
-        return new Forward(TestStates.id(1), TestStates.id(2), n, 1_100, 1_000,
-                TestHub.NOW.minus(Duration.ofHours(12L * n)));
+        return new Forward(new ForwardingHistory.Forward(TestStates.ref(1).value(), n, TestStates.ref(2).value(), 1_100,
+                1_000, TestHub.NOW.minus(Duration.ofHours(12L * n)).toEpochMilli()), TestStates.id(1),
+                TestStates.id(2));
     }
 
     // --- wallet ---

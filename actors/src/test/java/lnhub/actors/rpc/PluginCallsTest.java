@@ -17,15 +17,14 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.api.Decider;
-import lnhub.actors.api.PeerMessage;
-import lnhub.actors.api.Place;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.forward.HoldingRelay;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.peer.PeerMessage;
 import lnhub.actors.peer.TestConnection;
+import lnhub.actors.rpc.Interceptor.HtlcKey;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.HeldForward;
@@ -70,8 +69,8 @@ class PluginCallsTest {
                 Bytes.fromHex("00ff"), 880);
     }
 
-    private static Place place(long htlcId) {
-        return new Place(TestStates.id(1), htlcId);
+    private static HtlcKey place(long htlcId) {
+        return new HtlcKey(TestStates.id(1), htlcId);
     }
 
     private void expectTold(Command command) {
@@ -82,11 +81,11 @@ class PluginCallsTest {
     /** It may have paid for what waits for it, and peers come back sooner than programs. */
     @Test
     void afterARestartWhatHasWaitedForAProgramWaitsForItAgain() throws Exception {
-        Decider decider = plugins.decideForwards(forwards);
+        Interceptor decider = plugins.connect(forwards);
         restart();
         assertThat(hub.feeds.held().isWanted()).isFalse();
         assertThat(hub.feeds.held().wasWantedWithin(HoldingRelay.BACK_WITHIN)).isTrue();
-        hub.interceptor.decideForwards(new RecordedUpdates<>()).leave();
+        hub.interceptor.connect(new RecordedUpdates<>()).leave();
         // That is written behind its coming, and not by a node that has stopped meanwhile.
         awaitNoted(false);
         restart();
@@ -97,7 +96,7 @@ class PluginCallsTest {
     /** Its connection breaks right before the node looks who has come back since its start, and then the node dies. */
     @Test
     void aProgramThatIsAwayForAMomentIsWaitedForAfterTheNextStart() throws Exception {
-        plugins.decideForwards(forwards).cancel();
+        plugins.connect(forwards).cancel();
         hub.awaitWritten();
         plugins.forgetAbsent();
         restart();
@@ -108,7 +107,7 @@ class PluginCallsTest {
     @Test
     void aProgramThatComesWhileTheDatabaseIsAwayIsWaitedForAfterTheNextStart() throws Exception {
         rename("hub_program", "away");
-        plugins.decideForwards(forwards).cancel();
+        plugins.connect(forwards).cancel();
         hub.awaitWritten();
         rename("away", "hub_program");
         awaitNoted(true);
@@ -137,7 +136,7 @@ class PluginCallsTest {
 
     @Test
     void whatAProgramDecidesReachesTheChannel() throws Exception {
-        Decider decider = plugins.decideForwards(forwards);
+        Interceptor decider = plugins.connect(forwards);
         for (long id = 0; id < 5; id++) {
             hub.feeds.held().tell(held(id));
             forwards.expect(held(id));
@@ -164,7 +163,7 @@ class PluginCallsTest {
     /** Channels repeat their questions. */
     @Test
     void eachForwardIsAskedForOnce() throws Exception {
-        Decider decider = plugins.decideForwards(forwards);
+        Interceptor decider = plugins.connect(forwards);
         hub.feeds.held().tell(held(0));
         hub.feeds.held().tell(held(0));
         forwards.expect(held(0));
@@ -176,7 +175,7 @@ class PluginCallsTest {
 
     @Test
     void whenItLeavesAllThatWaitsGoesOn() throws Exception {
-        Decider decider = plugins.decideForwards(forwards);
+        Interceptor decider = plugins.connect(forwards);
         assertThat(hub.feeds.held().isWanted()).isTrue();
         hub.feeds.held().tell(held(0));
         forwards.expect(held(0));
@@ -188,8 +187,8 @@ class PluginCallsTest {
     /** One peer's HTLCs take at most four fifths of the room. */
     @Test
     void noPeerKeepsTheOthersFromBeingDecidedOn() throws Exception {
-        Decider decider = plugins.decideForwards(forwards);
-        int most = ForwardDecider.MOST * 4 / 5;
+        Interceptor decider = plugins.connect(forwards);
+        int most = Interceptor.MOST * 4 / 5;
         ask(0, most);
         assertThatThrownBy(() -> decider.resume(place(most), 0)).hasMessage("forward does not exist");
         decider.resume(place(most - 1), 0);
@@ -202,12 +201,12 @@ class PluginCallsTest {
     /** It has paid for one and waits for the preimage. Over its next stream the same sender fills the room first. */
     @Test
     void wantOfRoomEndsNothingThatItMayHavePaidFor() throws Exception {
-        Decider before = plugins.decideForwards(forwards);
+        Interceptor before = plugins.connect(forwards);
         ask(0, 0);
         forwards.expect(held(0));
         before.cancel();
-        Decider next = plugins.decideForwards(new RecordedUpdates<>());
-        ask(1, ForwardDecider.MOST * 4 / 5);
+        Interceptor next = plugins.connect(new RecordedUpdates<>());
+        ask(1, Interceptor.MOST * 4 / 5);
         ask(0, 0);
         next.settle(place(0), TestStates.PREIMAGE);
         ask(0, 0);
@@ -252,14 +251,14 @@ class PluginCallsTest {
     @Test
     void aProgramIsAskedNoFasterThanItReads() throws Exception {
         SlowReader reader = new SlowReader();
-        plugins.decideForwards(reader);
-        for (long id = 0; id < 2 * ForwardDecider.AT_ONCE; id++) {
+        plugins.connect(reader);
+        for (long id = 0; id < 2 * Interceptor.AT_ONCE; id++) {
             hub.feeds.held().tell(held(id));
         }
         int told = 0;
-        while (told < 2 * ForwardDecider.AT_ONCE) {
+        while (told < 2 * Interceptor.AT_ONCE) {
             Runnable read = reader.more.poll(60, TimeUnit.SECONDS);
-            assertThat(reader.told.size() - told).isBetween(1, ForwardDecider.AT_ONCE);
+            assertThat(reader.told.size() - told).isBetween(1, Interceptor.AT_ONCE);
             told = reader.told.size();
             read.run();
         }
@@ -269,7 +268,7 @@ class PluginCallsTest {
     @Test
     void theLargestQuestionsDoNotEndTheStream() throws Exception {
         SlowReader reader = new SlowReader();
-        plugins.decideForwards(reader);
+        plugins.connect(reader);
         Map<Long, Bytes> records = Map.of(65_537L, Bytes.wrap(new byte[1_237]));
         Bytes onion = Bytes.wrap(new byte[1_366]);
         for (long id = 0; id < 201; id++) {
@@ -290,17 +289,17 @@ class PluginCallsTest {
 
     @Test
     void onlyOneProgramDecides() {
-        Decider first = plugins.decideForwards(forwards);
-        assertThatThrownBy(() -> plugins.decideForwards(forwards)).isInstanceOf(Refused.class)
+        Interceptor first = plugins.connect(forwards);
+        assertThatThrownBy(() -> plugins.connect(forwards)).isInstanceOf(Refused.class)
                 .hasMessage("interceptor already exists");
         first.cancel();
-        plugins.decideForwards(forwards).cancel();
+        plugins.connect(forwards).cancel();
     }
 
     /** It asks again when its record of the preimage could not be written. */
     @Test
     void aChannelThatHasLostThePreimageIsToldItAgain() throws Exception {
-        Decider decider = plugins.decideForwards(forwards);
+        Interceptor decider = plugins.connect(forwards);
         hub.feeds.held().tell(held(0));
         forwards.expect(held(0));
         decider.settle(place(0), TestStates.PREIMAGE);
@@ -315,11 +314,11 @@ class PluginCallsTest {
      */
     @Test
     void aPreimageCountsForWhatWasAskedOverTheStreamBefore() throws Exception {
-        Decider before = plugins.decideForwards(forwards);
+        Interceptor before = plugins.connect(forwards);
         hub.feeds.held().tell(held(0));
         forwards.expect(held(0));
         before.cancel();
-        Decider next = plugins.decideForwards(forwards);
+        Interceptor next = plugins.connect(forwards);
         next.settle(place(0), TestStates.PREIMAGE);
         hub.feeds.held().tell(held(0));
         expectTold(new Command.EndHeld(0, new Settlement.Fulfilled(TestStates.PREIMAGE)));
@@ -329,11 +328,11 @@ class PluginCallsTest {
     @Test
     void aPreimageNeedNotWaitUntilItsChannelAsks() throws Exception {
         hub.show(1, TestStates.normal(1));
-        Decider before = plugins.decideForwards(forwards);
+        Interceptor before = plugins.connect(forwards);
         hub.feeds.held().tell(held(0));
         forwards.expect(held(0));
         before.cancel();
-        Decider next = plugins.decideForwards(forwards);
+        Interceptor next = plugins.connect(forwards);
         next.settle(place(0), TestStates.PREIMAGE);
         next.cancel();
         expectTold(new Command.EndHeld(0, new Settlement.Fulfilled(TestStates.PREIMAGE)));
@@ -343,7 +342,7 @@ class PluginCallsTest {
     @Test
     void aPreimageReachesAChannelThatCloses() throws Exception {
         hub.show(1, TestStates.normal(1).apply(new Event.ForceCloseStarted("test", TestStates.spender(1).raw())));
-        Decider next = plugins.decideForwards(forwards);
+        Interceptor next = plugins.connect(forwards);
         next.settle(place(0), TestStates.PREIMAGE);
         next.cancel();
         expectTold(new Command.EndHeld(0, new Settlement.Fulfilled(TestStates.PREIMAGE)));
@@ -356,15 +355,13 @@ class PluginCallsTest {
         hub.know(TestStates.PEER, Optional.of(TestConnection.of(TestStates.PEER, 1, true, 0)));
         hub.know(TestStates.key(9), Optional.empty());
         PeerMessage message = new PeerMessage(TestStates.PEER, 42_069, Bytes.fromHex("beef"));
-        TestHub.get(hub.peerCalls.send(message));
+        TestHub.get(hub.peerCalls.send(message.peer(), message.type(), message.data()));
         assertThat(said.poll(60, TimeUnit.SECONDS)).isEqualTo(message);
-        assertThatThrownBy(() -> TestHub.get(hub.peerCalls.send(new PeerMessage(TestStates.key(9), 42_069,
-                Bytes.EMPTY))))
+        assertThatThrownBy(() -> TestHub.get(hub.peerCalls.send(TestStates.key(9), 42_069, Bytes.EMPTY)))
                 .hasMessageContaining("peer is not connected");
-        assertThatThrownBy(() -> hub.peerCalls.send(new PeerMessage(TestStates.PEER, 18, Bytes.EMPTY)))
+        assertThatThrownBy(() -> hub.peerCalls.send(TestStates.PEER, 18, Bytes.EMPTY))
                 .hasMessage("type must be 32768 to 65535, got 18");
-        assertThatThrownBy(() -> hub.peerCalls.send(new PeerMessage(TestStates.PEER, 42_069,
-                Bytes.wrap(new byte[65_534]))))
+        assertThatThrownBy(() -> hub.peerCalls.send(TestStates.PEER, 42_069, Bytes.wrap(new byte[65_534])))
                 .hasMessageContaining("must be 0 to 65533");
     }
 

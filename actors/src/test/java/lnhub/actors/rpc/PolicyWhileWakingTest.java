@@ -6,11 +6,12 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import lnhub.actors.api.PolicyFailure;
-import lnhub.actors.api.PolicyUpdate;
+import lnhub.actors.forward.PolicyUpdate;
+import lnhub.protocol.transactions.OutPoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,12 +34,12 @@ class PolicyWhileWakingTest {
         return hub;
     }
 
-    private static CompletionStage<List<PolicyFailure>> update(TestHub hub) {
+    private static CompletionStage<Map<OutPoint, String>> update(TestHub hub) {
         return hub.policies.update(Optional.empty(), new PolicyUpdate(7, 8, 40, Optional.empty(), Optional.empty(),
                 Optional.empty()));
     }
 
-    private static boolean isRefused(CompletionStage<List<PolicyFailure>> update) throws Exception {
+    private static boolean isRefused(CompletionStage<Map<OutPoint, String>> update) throws Exception {
         try {
             return !TestHub.get(update).isEmpty();
         } catch (ExecutionException refused) {
@@ -68,7 +69,7 @@ class PolicyWhileWakingTest {
             for (int i = 0; i < hub.database.getMaximumPoolSize(); i++) {
                 busy.add(hub.database.getConnection());
             }
-            CompletionStage<List<PolicyFailure>> update = update(hub);
+            CompletionStage<Map<OutPoint, String>> update = update(hub);
             hub.show(2, TestStates.normal(2));
             for (Connection connection : busy) {
                 connection.close();

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.function.Consumer;
-import lnhub.actors.api.Decider;
-import lnhub.actors.api.Place;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.rpc.Interceptor.HtlcKey;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
@@ -25,12 +24,12 @@ class PreimageOfAProgramThatHasGoneTest extends HubFixture {
 
     @Test
     void theNextHostGetsItFromOneThatHasLeft() throws Exception {
-        theNextHostGetsIt(Decider::leave);
+        theNextHostGetsIt(Interceptor::leave);
     }
 
     @Test
     void andFromOneThatHasHungUp() throws Exception {
-        theNextHostGetsIt(Decider::cancel);
+        theNextHostGetsIt(Interceptor::cancel);
     }
 
     /** No channel asks from auto_fail_height on, nor one that has lost data. Both can still claim the HTLC. */
@@ -60,25 +59,25 @@ class PreimageOfAProgramThatHasGoneTest extends HubFixture {
         hub.awaitLogged(1, hub.nanos.get());
         hub.channels.left(TestStates.ref(1));
 
-        Decider next = hub.interceptor.decideForwards(new RecordedUpdates<>());
-        next.settle(new Place(TestStates.id(1), 0), TestStates.PREIMAGE);
+        Interceptor next = hub.interceptor.connect(new RecordedUpdates<>());
+        next.settle(new HtlcKey(TestStates.id(1), 0), TestStates.PREIMAGE);
         next.leave();
 
         assertThat(told()).isEqualTo(PAID);
     }
 
-    private Decider givesOneThatIsLost() throws Exception {
+    private Interceptor givesOneThatIsLost() throws Exception {
         RecordedUpdates<HeldForward> forwards = new RecordedUpdates<>();
-        Decider decider = hub.interceptor.decideForwards(forwards);
+        Interceptor decider = hub.interceptor.connect(forwards);
         HeldForward question = PluginCallsTest.held(0);
         hub.feeds.held().tell(question);
         forwards.expect(question);
-        decider.settle(new Place(TestStates.id(1), 0), TestStates.PREIMAGE);
+        decider.settle(new HtlcKey(TestStates.id(1), 0), TestStates.PREIMAGE);
         assertThat(told()).as("what is lost with the process").isEqualTo(PAID);
         return decider;
     }
 
-    private void theNextHostGetsIt(Consumer<Decider> end) throws Exception {
+    private void theNextHostGetsIt(Consumer<Interceptor> end) throws Exception {
         end.accept(givesOneThatIsLost());
         hub.feeds.held().tell(PluginCallsTest.held(0));
 

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import lnhub.actors.api.Decider;
 import lnhub.actors.cluster.TestMember;
 import lnhub.actors.directory.AllMembers;
 import org.junit.jupiter.api.Tag;
@@ -27,14 +26,14 @@ class ProgramThatCameBackElsewhereTest {
         CompletableFuture<Void> turn = new CompletableFuture<>();
         try (TestHub first = new TestHub(folder, processes.getFirst().kit(), AllMembers::alone);
                 TestHub second = new TestHub(folder, processes.getLast().kit(), AllMembers::alone)) {
-            Decider program = first.interceptor.decideForwards(new RecordedUpdates<>());
+            Interceptor program = first.interceptor.connect(new RecordedUpdates<>());
             awaitDecided(second, true);
             first.awaitWritten();
             first.tables.blocking().execute(turn::join);
             try {
                 program.leave();
                 awaitDecided(second, false);
-                second.interceptor.decideForwards(new RecordedUpdates<>());
+                second.interceptor.connect(new RecordedUpdates<>());
                 second.awaitWritten();
                 awaitDecided(first, true);
             } finally {

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import lnhub.actors.api.Decider;
 import lnhub.actors.cluster.TestMember;
 import lnhub.actors.directory.AllMembers;
 import org.junit.jupiter.api.Tag;
@@ -27,11 +26,11 @@ class ProgramThatLeftElsewhereTest {
         CompletableFuture<Void> turn = new CompletableFuture<>();
         try (TestHub first = new TestHub(folder, processes.getFirst().kit(), AllMembers::alone);
                 TestHub second = new TestHub(folder, processes.getLast().kit(), AllMembers::alone)) {
-            Decider cutOff = first.interceptor.decideForwards(new RecordedUpdates<>());
+            Interceptor cutOff = first.interceptor.connect(new RecordedUpdates<>());
             awaitDecided(second, true);
             cutOff.cancel();
             awaitDecided(second, false);
-            Decider program = second.interceptor.decideForwards(new RecordedUpdates<>());
+            Interceptor program = second.interceptor.connect(new RecordedUpdates<>());
             awaitDecided(first, true);
             first.tables.blocking().execute(turn::join);
             try {

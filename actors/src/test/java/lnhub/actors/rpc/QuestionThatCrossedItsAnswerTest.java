@@ -5,9 +5,8 @@ import static lnhub.actors.rpc.PluginCallsTest.held;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
-import lnhub.actors.api.Decider;
-import lnhub.actors.api.Place;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.rpc.Interceptor.HtlcKey;
 import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.onion.FailureMessage;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(120)
 class QuestionThatCrossedItsAnswerTest {
-    private static final Place PLACE = new Place(TestStates.id(1), 0);
+    private static final HtlcKey PLACE = new HtlcKey(TestStates.id(1), 0);
 
     @TempDir
     private Path folder;
@@ -49,8 +48,8 @@ class QuestionThatCrossedItsAnswerTest {
         expectNoQuestionAfter(decider -> decider.resume(PLACE, 5));
     }
 
-    private void expectNoQuestionAfter(Consumer<Decider> answer) throws Exception {
-        Decider decider = hub.interceptor.decideForwards(forwards);
+    private void expectNoQuestionAfter(Consumer<Interceptor> answer) throws Exception {
+        Interceptor decider = hub.interceptor.connect(forwards);
         hub.feeds.held().tell(held(0));
         forwards.expect(held(0));
         answer.accept(decider);

@@ -11,12 +11,12 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import lnhub.actors.api.GraphChange;
-import lnhub.actors.api.PolicyUpdate;
 import lnhub.actors.api.Refused;
+import lnhub.actors.forward.PolicyUpdate;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.payment.RouteHop;
 import lnhub.actors.payment.TestChannels;
+import lnhub.actors.rpc.GraphChanges.Batch;
 import lnhub.actors.rpc.RouteQueries.Edge;
 import lnhub.actors.rpc.RouteQueries.Query;
 import lnhub.actors.rpc.RouteQueries.Restrictions;
@@ -183,17 +183,17 @@ class RouteQueriesTest {
     @Tag("ci")
     @Test
     void howTheGraphChangesIsTold() throws Exception {
-        RecordedUpdates<GraphChange> changes = new RecordedUpdates<>();
+        RecordedUpdates<Batch> changes = new RecordedUpdates<>();
         hub.graphQueries.changes(changes);
-        hub.graph.set(hub.graph.get().with(channel(TO_DETOUR, TestStates.PEER, DETOUR, 700)));
-        GraphChange dearer = changes.next(GraphChange.class);
-        assertThat(dearer.policies()).hasSize(2).allSatisfy(changed ->
-                assertThat(changed.edge().shortChannelId()).isEqualTo(TO_DETOUR));
-        assertThat(dearer.policies().getFirst().edge().policy1().orElseThrow().feeBaseMsat()).isEqualTo(700);
-        hub.graph.set(hub.graph.get().with(hub.graph.get().channel(TO_SHOP).orElseThrow().spentAt(601)));
-        GraphChange spent = changes.next(GraphChange.class);
-        assertThat(spent.policies()).isEmpty();
-        assertThat(spent.spent()).singleElement().satisfies(one -> assertThat(one.height()).isEqualTo(601));
+        Channel dearer = channel(TO_DETOUR, TestStates.PEER, DETOUR, 700);
+        hub.graph.set(hub.graph.get().with(dearer));
+        assertThat(changes.next(Batch.class).changes()).containsExactly(
+                new GraphChanges.ChannelUpdated(hub.graphQueries.edge(dearer), 0),
+                new GraphChanges.ChannelUpdated(hub.graphQueries.edge(dearer), 1));
+        Channel spent = hub.graph.get().channel(TO_SHOP).orElseThrow().spentAt(601);
+        hub.graph.set(hub.graph.get().with(spent));
+        assertThat(changes.next(Batch.class).changes())
+                .containsExactly(new GraphChanges.ChannelSpent(hub.graphQueries.edge(spent), 601));
     }
 
     @Test

@@ -32,8 +32,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import lnhub.actors.acceptor.Acceptors;
-import lnhub.actors.api.NodePortrait;
-import lnhub.actors.api.PortraitApi;
 import lnhub.actors.backup.ChannelSeal;
 import lnhub.actors.backup.SavedSplices;
 import lnhub.actors.chain.ChainView;
@@ -48,6 +46,7 @@ import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.funding.FundingAddresses;
 import lnhub.actors.funding.FundingCalls;
 import lnhub.actors.funding.PsbtCalls;
+import lnhub.actors.gossip.AnnouncementFields;
 import lnhub.actors.gossip.FundingOutputs;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
@@ -57,6 +56,7 @@ import lnhub.actors.peer.Connections;
 import lnhub.actors.peer.TestConnection;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
+import lnhub.actors.services.OwnAnnouncement;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.tables.ChannelDirectory;
@@ -106,19 +106,7 @@ public final class TestHub implements AutoCloseable {
     public volatile boolean awake = true;
     public volatile Bytes keptBackup = Bytes.EMPTY;
     public final HikariDataSource database;
-    public final PortraitApi portrait = new PortraitApi() {
-        private volatile NodePortrait now = new NodePortrait("hub", 0x3399ff, List.of());
-
-        @Override
-        public NodePortrait now() {
-            return now;
-        }
-
-        @Override
-        public void change(NodePortrait to) {
-            now = to;
-        }
-    };
+    public final OwnAnnouncement announcement;
     public final NodeFeeds feeds;
     public final Tables tables;
     public final ApiServices services;
@@ -160,6 +148,7 @@ public final class TestHub implements AutoCloseable {
         tables.followPolicies(channels);
         feeds = NodeFeeds.start(kit.system(), new KryoCodec(NodeRegistry.create()), view, channels, closingListeners,
                 tables.program().isThere());
+        announcement = new OwnAnnouncement(new AnnouncementFields("hub", 0x3399ff, List.of()), feeds.announcements());
         NodeFacts facts = new NodeFacts(TestStates.NODE, "0.1", InvoiceNetwork.REGTEST, "regtest",
                 Bytes32.fromHex("06226e46111a0b59caaf126043eb5bbf28c34f3a5e332a1fc7b2b73cf188910f"),
                 List.of(TestStates.NODE + "@127.0.0.1:9735"), Features.of(Features.STATIC_REMOTEKEY),
@@ -171,7 +160,7 @@ public final class TestHub implements AutoCloseable {
                         Acceptors.start(kit.system(), ChannelPolicy.DEFAULT, wallet::scriptOf), new SavedSplices()),
                 new ApiServices.ChainAccess(chain, view, wallet),
                 new ApiServices.Network(graph::get, () -> true, fundings, id -> Optional.empty(),
-                        id -> Optional.empty(), portrait),
+                        id -> Optional.empty(), announcement),
                 feeds.forApi(false),
                 new ChannelSeal(new KryoCodec(NodeRegistry.create()), TestStates.bytes32(6)), () -> keptBackup,
                 TestStates.NODE_SIGNER,

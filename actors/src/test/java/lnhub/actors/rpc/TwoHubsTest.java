@@ -16,10 +16,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import lnhub.actors.api.Peer;
-import lnhub.actors.api.PeerEvent;
-import lnhub.actors.api.PeerMessage;
-import lnhub.actors.api.PolicyUpdate;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.cluster.TestMember;
@@ -27,19 +23,24 @@ import lnhub.actors.directory.AllMembers;
 import lnhub.actors.directory.ChannelSummary;
 import lnhub.actors.directory.DirectoryTiming;
 import lnhub.actors.directory.SharedDirectory;
+import lnhub.actors.directory.ShownConnection;
 import lnhub.actors.forward.HoldingRelay;
 import lnhub.actors.forward.NodeChannel;
+import lnhub.actors.forward.PolicyUpdate;
 import lnhub.actors.funding.CloseChannel;
 import lnhub.actors.funding.CloseUpdate;
 import lnhub.actors.funding.OpenOrder;
 import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.messages.PeerCommand.Address;
 import lnhub.actors.news.ChannelNews;
 import lnhub.actors.news.Feed;
 import lnhub.actors.node.NodeRegistry;
+import lnhub.actors.peer.PeerMessage;
 import lnhub.actors.peer.PeerPresence;
 import lnhub.actors.peer.TestConnection;
+import lnhub.actors.rpc.PeerCalls.Peer;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Effect.Outcome;
@@ -51,7 +52,6 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.wire.Features;
 import lnhub.routing.forward.RelayPolicy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -120,7 +120,7 @@ class TwoHubsTest {
     @Test
     void aProgramBesideOneProcessDecidesForAllAndSpeaksWithAllPeers() throws Exception {
         RecordedUpdates<HeldForward> forwards = new RecordedUpdates<>();
-        Subscription deciding = asked.interceptor.decideForwards(forwards);
+        Subscription deciding = asked.interceptor.connect(forwards);
         probe.awaitAssert(SOON, () -> assertThat(host.feeds.held().isWanted()).isTrue());
         host.feeds.held().tell(PluginCallsTest.held(3));
         forwards.expect(PluginCallsTest.held(3));
@@ -169,11 +169,11 @@ class TwoHubsTest {
         connect(asked, TestStates.PEER, 4, false, 400).pingedIn(asked.connections, Duration.ofMillis(7));
         for (TestHub hub : List.of(host, asked)) {
             List<Peer> peers = TestHub.get(hub.peerCalls.peers());
-            assertThat(peers).hasSize(2).contains(
-                    new Peer(TestStates.PEER, "peer.example", 4, false, 400, 401, 30_000, 0, Duration.ofMillis(7), 3,
-                            Features.EMPTY),
-                    new Peer(TestStates.key(3), "peer.example", 3, true, 300, 301, 0, 0, Duration.ZERO, 3,
-                            Features.EMPTY));
+            assertThat(peers).extracting(Peer::connection).containsExactlyInAnyOrder(
+                    new ShownConnection(TestStates.PEER, new Address("peer.example", 4), false, 400, 401, 7_000_000),
+                    new ShownConnection(TestStates.key(3), new Address("peer.example", 3), true, 300, 301, 0));
+            assertThat(peers).extracting(peer -> peer.channels().stream().mapToLong(ChannelSummary::sentMsat).sum())
+                    .containsExactlyInAnyOrder(30_000_000L, 0L);
             assertThat(TestHub.get(hub.nodeQueries.info()).peers()).isEqualTo(2);
         }
         processes.getFirst().kill();
@@ -191,8 +191,8 @@ class TwoHubsTest {
         for (TestConnection used : List.of(dialled, first, second)) {
             for (TestHub hub : List.of(host, asked)) {
                 hub.know(TestStates.PEER, Optional.of(used));
-                assertThat(TestHub.get(hub.peerCalls.peers())).extracting(Peer::bytesSent).containsExactly(
-                        used.bytesSent());
+                assertThat(TestHub.get(hub.peerCalls.peers())).extracting(peer -> peer.connection().bytesSent())
+                        .containsExactly(used.bytesSent());
                 assertThat(TestHub.get(hub.nodeQueries.info()).peers()).isEqualTo(1);
             }
         }
@@ -277,7 +277,7 @@ class TwoHubsTest {
 
     @Test
     void whatHappensInOneProcessIsHeardInTheOther() throws Exception {
-        RecordedUpdates<PeerEvent> peers = new RecordedUpdates<>();
+        RecordedUpdates<PeerPresence> peers = new RecordedUpdates<>();
         RecordedUpdates<ChannelNews> events = new RecordedUpdates<>();
         Subscription following = asked.peerCalls.events(peers);
         asked.channelQueries.events(events);
@@ -286,7 +286,7 @@ class TwoHubsTest {
             host.feeds.peers().tell(new PeerPresence(TestStates.PEER, true));
             return assertThat(peers.isQuiet()).isFalse();
         });
-        assertThat(peers.next(PeerEvent.class)).isEqualTo(new PeerEvent(TestStates.PEER, true));
+        assertThat(peers.next(PeerPresence.class)).isEqualTo(new PeerPresence(TestStates.PEER, true));
         probe.awaitAssert(SOON, () -> {
             host.show(1, TestStates.normal(1), false);
             host.show(1, TestStates.normal(1), true);
@@ -329,7 +329,7 @@ class TwoHubsTest {
     void whatAnotherProcessLeavesBehindIsStillItsPrograms() {
         Feed<HeldForward> held = host.feeds.held();
         assertThat(held.wasWantedWithin(HoldingRelay.BACK_WITHIN)).as("nobody was ever there").isFalse();
-        Subscription deciding = asked.interceptor.decideForwards(new RecordedUpdates<>());
+        Subscription deciding = asked.interceptor.connect(new RecordedUpdates<>());
         probe.awaitAssert(SOON, () -> assertThat(held.isWanted()).isTrue());
         deciding.cancel();
         probe.awaitAssert(SOON, () -> assertThat(held.isWanted()).isFalse());

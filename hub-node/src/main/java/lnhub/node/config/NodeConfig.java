@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import lnhub.actors.api.NodePortrait;
 import lnhub.actors.books.BookCalls;
 import lnhub.actors.chain.FeeRates;
+import lnhub.actors.gossip.AnnouncementFields;
 import lnhub.node.bitcoind.zmq.ZmqSubscriber;
 import lnhub.node.wallet.SeedWallet;
 import lnhub.ops.access.HomePaths;
@@ -193,8 +193,8 @@ public record NodeConfig(
         checkPorts(hub, listen, api, health, cluster);
         return new NodeConfig(
                 network,
-                hub.parsed("alias", "1 to " + NodePortrait.MAX_ALIAS_BYTES
-                        + " bytes of UTF-8 without control or invisible characters", NodePortrait::checkedAlias),
+                hub.parsed("alias", "1 to " + AnnouncementFields.MAX_ALIAS_BYTES
+                        + " bytes of UTF-8 without control or invisible characters", AnnouncementFields::checkedAlias),
                 hub.parsed("color", "#rrggbb in hexadecimal", NodeConfig::color),
                 dataFolder(hub, warnings),
                 file(hub.section("seed"), "passphrase-file"),

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.NodePortrait;
-import lnhub.actors.api.PeerAddress;
+import lnhub.actors.gossip.AnnouncementFields;
+import lnhub.actors.peer.PeerAddress;
 import lnhub.actors.peer.Transport.Route;
 import lnhub.actors.tower.TowerSettings;
 import lnhub.node.transport.DnsSeeds;
@@ -78,7 +78,7 @@ public record PeerConfig(TorProxy tor, List<PeerAddress> permanent, Optional<Dns
         String name = "announce-addresses";
         List<String> addresses = hub.texts(name);
         try {
-            new NodePortrait("", 0, addresses).descriptors();
+            new AnnouncementFields("", 0, addresses).descriptors();
         } catch (IllegalArgumentException wrong) {
             throw hub.wrong(name, "a list of addresses, but " + wrong.getMessage());
         }

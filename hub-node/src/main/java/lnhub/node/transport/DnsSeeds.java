@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.PeerAddress;
+import lnhub.actors.peer.PeerAddress;
 import lnhub.actors.peer.discovery.PeerBootstrap;
 import lnhub.protocol.crypto.PublicKey;
 import org.bitcoinj.base.Bech32;

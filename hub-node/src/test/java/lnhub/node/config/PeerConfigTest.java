@@ -8,7 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
-import lnhub.actors.api.PeerAddress;
+import lnhub.actors.peer.PeerAddress;
 import lnhub.actors.peer.Transport.Route;
 import lnhub.node.transport.DnsSeeds;
 import lnhub.protocol.crypto.PublicKey;

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import lnhub.actors.api.PeerAddress;
+import lnhub.actors.peer.PeerAddress;
 import lnhub.actors.peer.discovery.PeerBootstrap;
 import lnhub.protocol.crypto.PublicKey;
 import org.junit.jupiter.api.AfterEach;

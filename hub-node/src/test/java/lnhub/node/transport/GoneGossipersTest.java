@@ -29,11 +29,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import lnhub.actors.api.NodePortrait;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Subscription;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.chain.Unspent;
+import lnhub.actors.gossip.AnnouncementFields;
 import lnhub.actors.gossip.GossipActor;
 import lnhub.actors.gossip.GossipCommand;
 import lnhub.actors.gossip.GossipLimits;
@@ -92,7 +92,7 @@ class GoneGossipersTest {
     private final ActorRef<GossipCommand> gossip =
             kit.spawn(GossipActor.create(new GossipServices(new LocalNodeSigner(secret(2)),
             GossipRules.standard(CHAIN, secret(2).publicKey()), Features.EMPTY,
-            () -> new NodePortrait("", 0, List.of()), chainOfDust(),
+            () -> new AnnouncementFields("", 0, List.of()), chainOfDust(),
             Clock.fixed(Instant.ofEpochSecond(NOW), ZoneOffset.UTC),
             GossipLimits.standard().with(Duration.ofMillis(100), Duration.ofMinutes(10)), Runnable::run, graph,
             id -> id, () -> false)));

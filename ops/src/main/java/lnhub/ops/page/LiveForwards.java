@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import lnhub.actors.api.HtlcEvent;
-import lnhub.actors.api.HtlcEvent.Cause;
-import lnhub.actors.api.HtlcEvent.Htlc;
-import lnhub.actors.api.HtlcEvent.What;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
+import lnhub.actors.forward.HtlcEvent;
+import lnhub.actors.forward.HtlcEvent.Cause;
+import lnhub.actors.forward.HtlcEvent.Htlc;
+import lnhub.actors.forward.HtlcEvent.What;
 
 /**
  * Counts what becomes of HTLCs, in all processes of the node, while somebody looks. Some minutes after the last look it

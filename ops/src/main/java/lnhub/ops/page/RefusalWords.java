@@ -1,7 +1,7 @@
 package lnhub.ops.page;
 
 import java.util.Map;
-import lnhub.actors.api.HtlcEvent;
+import lnhub.actors.forward.HtlcEvent;
 
 /** Why a payment failed, for people. Codes are those of BOLT 4, "Failure Messages". */
 public final class RefusalWords {

@@ -18,7 +18,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import lnhub.actors.messages.ChannelCommand;
-import lnhub.actors.rpc.AliasQueries;
 import lnhub.actors.rpc.TestHub;
 import lnhub.actors.rpc.TestStates;
 import lnhub.ops.TestAccess;
@@ -75,9 +74,8 @@ class InterceptorTest {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         hub = new TestHub(folder);
-        server = TestAccess.serve(Rpcs.of(
-                new ForwardingService(new AliasQueries(hub.services), hub.history, hub.interceptor, new OpenStreams())),
-                        folder);
+        server = TestAccess.serve(Rpcs.of(new ForwardingService(hub.history, hub.interceptor, new OpenStreams())),
+                folder);
         channel = TestAccess.channel(server.address(), ClientAccess.of(folder));
     }
 

@@ -38,6 +38,7 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.NodeAnnouncement;
+import lnhub.routing.gossip.GossipRules;
 import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Graph;
 import lnhub.routing.graph.Node;
@@ -69,7 +70,7 @@ class NetworkApiTest {
         hub = new TestHub(folder);
         server = TestAccess.serve(Rpcs.of(
                 new GraphService(hub.graphQueries, new OpenStreams()),
-                new PeerService(hub.peerCalls, hub.portrait, new OpenStreams()),
+                new PeerService(hub.peerCalls, hub.announcement, new OpenStreams()),
                 new ChannelService(hub.channelQueries, hub.closeCalls,
                         new AliasQueries(hub.services), new Feerates(hub.walletQueries), new OpenStreams()),
                 new NodeService(hub.nodeQueries, null, null, TestAccess.PROCESS, null)), folder);
@@ -96,15 +97,17 @@ class NetworkApiTest {
     }
 
     @Test
-    void aNodesFeatureBitsTakeLittleOfTheGraph() {
+    void aNodesFeatureBitsAndAddressesTakeLittleOfTheGraph() {
+        Bytes addresses = Bytes.fromHex("01c000020126ff".repeat(GossipRules.MAX_FIELD_BYTES / 7));
         hub.graph.set(Graph.EMPTY.with(Channel.announced(new ChannelAnnouncement(SIGNED, SIGNED, SIGNED, SIGNED,
                 Features.EMPTY, Bytes32.ZEROES, TestStates.id(9), STRANGER, TestStates.PEER, STRANGER, TestStates.PEER,
                 Bytes.EMPTY), 330)).with(new Node.Announced(new NodeAnnouncement(SIGNED, ALL_BITS, 1, STRANGER,
-                Bytes.fromHex("000000"), Bytes32.ZEROES, Bytes.EMPTY, Bytes.EMPTY), UpdateBudget.full(1, 0))));
+                Bytes.fromHex("000000"), Bytes32.ZEROES, addresses, Bytes.EMPTY), UpdateBudget.full(1, 0))));
 
         var node = lightning.getNodeInfo(NodeInfoRequest.newBuilder().setPubKey(STRANGER.toHex()).build()).getNode();
 
         assertThat(node.containsFeatures(Features.SPLICE + 1)).isTrue();
+        assertThat(node.getAddressesList()).hasSize(8);
         assertThat(node.getSerializedSize()).isLessThan(MAX_BYTES_PER_NODE);
     }
 

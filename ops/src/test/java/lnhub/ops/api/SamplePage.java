@@ -22,18 +22,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import lnhub.actors.api.FeeRates;
-import lnhub.actors.api.Forward;
-import lnhub.actors.api.GraphEdge;
-import lnhub.actors.api.HtlcEvent;
-import lnhub.actors.api.Policy;
-import lnhub.actors.api.RecentForwardsApi;
-import lnhub.actors.api.RoutingApi;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.books.BookCalls;
 import lnhub.actors.fees.FeeCalls;
+import lnhub.actors.forward.HtlcEvent;
 import lnhub.actors.rpc.ChannelView;
+import lnhub.actors.rpc.GraphQueries.Edge;
+import lnhub.actors.rpc.HistoryQueries.Failures;
+import lnhub.actors.rpc.HistoryQueries.Forward;
+import lnhub.actors.rpc.PolicyCalls.FeeRates;
 import lnhub.ops.TestAccess;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.page.SampleNode;
@@ -42,12 +40,16 @@ import lnhub.ops.service.page.PageService;
 import lnhub.ops.service.page.PageSources;
 import lnhub.persistence.tables.BookSums;
 import lnhub.persistence.tables.FeeHistory.Sample;
+import lnhub.persistence.tables.ForwardingHistory;
 import lnhub.protocol.books.Account;
 import lnhub.protocol.books.ChannelLabel;
 import lnhub.protocol.books.Totals;
+import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.routing.fees.FeeDecision;
 import lnhub.routing.fees.FeeSettings;
 import lnhub.routing.fees.Flow;
@@ -98,19 +100,21 @@ public final class SamplePage {
     }
 
     private PageSources.Graph graph() {
-        Policy ours = new Policy(80, 1, 990_000_000, 1_000, 100, new RoutingApi.InboundFee(0, 0), false, TIME);
+        ChannelUpdate ours = new ChannelUpdate(Signature.wrap(new byte[Signature.SIZE]), Bytes32.ZEROES, SCID, 1, 1, 0,
+                80, 1, 1_000, 100, 990_000_000, Bytes.EMPTY);
         return new PageSources.Graph(ids -> ids.contains(SCID) ? Map.of(SCID, peerAlias) : Map.of(),
                 () -> IntStream.range(0, channels.size()).boxed().collect(Collectors.toMap(
                         n -> channels.get(n).funded().routingId().orElseThrow(),
                         n -> new FeeRates(520 + n, OptionalLong.of(2_000 - n), n % 7 == 6))),
-                funding -> completedFuture(new GraphEdge(SCID, Optional.of(funding), SampleNode.ID, PEER, 1_000_000,
-                        Optional.of(ours), Optional.empty())));
+                funding -> Optional.of(new Edge(SCID, Optional.of(funding), 1_000_000, List.of(SampleNode.ID, PEER),
+                        List.of(Optional.of(ours), Optional.empty()))));
     }
 
     private PageSources.Forwards forwards() {
-        Forward latest = new Forward(ShortChannelId.of(104, 1, 0), SCID, 1, 1_001_100, 1_000_000, TIME);
+        Forward latest = new Forward(new ForwardingHistory.Forward(Bytes32.ZEROES, 1, Bytes32.ZEROES, 1_001_100,
+                1_000_000, TIME.toEpochMilli()), ShortChannelId.of(104, 1, 0), SCID);
         return new PageSources.Forwards(this::subscribe, _ -> completedFuture(List.of(latest)),
-                now(List.of(new RecentForwardsApi.Failures(0x1007, HtlcEvent.Cause.INSUFFICIENT_BALANCE, SCID, 12))));
+                now(List.of(new Failures(0x1007, HtlcEvent.Cause.INSUFFICIENT_BALANCE, SCID, 12))));
     }
 
     private Subscription subscribe(Updates<HtlcEvent> subscriber) {

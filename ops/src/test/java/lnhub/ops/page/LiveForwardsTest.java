@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.Optional;
-import lnhub.actors.api.HtlcEvent;
-import lnhub.actors.api.HtlcEvent.Htlc;
-import lnhub.actors.api.HtlcEvent.What;
+import lnhub.actors.forward.HtlcEvent;
+import lnhub.actors.forward.HtlcEvent.Htlc;
+import lnhub.actors.forward.HtlcEvent.What;
 import lnhub.ops.page.LiveForwards.Ended;
 import lnhub.ops.page.LiveForwards.Seen;
 import lnhub.protocol.units.Bytes32;

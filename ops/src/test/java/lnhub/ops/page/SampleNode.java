@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import lnhub.actors.api.NodePortrait;
 import lnhub.actors.api.WalletBalance;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.directory.MemberLoad;
 import lnhub.actors.directory.NodeMember;
 import lnhub.actors.directory.ShownChannel;
+import lnhub.actors.gossip.AnnouncementFields;
 import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.NodeInfo;
 import lnhub.actors.rpc.PendingChannel;
@@ -74,7 +74,8 @@ public final class SampleNode {
     public static NodeInfo info(boolean synced) {
         NodeFacts facts = new NodeFacts(ID, "0.1.0", InvoiceNetwork.REGTEST, "regtest", HASH, List.of(), Features.EMPTY,
                 ChannelPolicy.DEFAULT, Clock.systemUTC());
-        return new NodeInfo(facts, new NodePortrait("sample", 0x3399ff, List.of()), new Tip(110, HASH), TIME, synced,
+        return new NodeInfo(facts, new AnnouncementFields("sample", 0x3399ff, List.of()), new Tip(110, HASH), TIME,
+                synced,
                 true, List.of(), 1, List.of());
     }
 

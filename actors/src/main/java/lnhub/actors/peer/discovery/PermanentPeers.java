@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.PeerAddress;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.peer.PeerAddress;
 import lnhub.persistence.tables.PermanentPeerTable;
 import lnhub.protocol.crypto.PublicKey;
 

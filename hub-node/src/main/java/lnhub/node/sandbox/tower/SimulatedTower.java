@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import lnhub.actors.api.PeerAddress;
+import lnhub.actors.peer.PeerAddress;
 import lnhub.actors.peer.PeerConnection;
 import lnhub.actors.peer.Transport;
 import lnhub.node.transport.LightningTransport;

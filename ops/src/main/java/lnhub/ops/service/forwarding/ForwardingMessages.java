@@ -1,92 +1,96 @@
 package lnhub.ops.service.forwarding;
 
-import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import lnhub.actors.api.ChannelFee;
-import lnhub.actors.api.FeeReport;
-import lnhub.actors.api.Forward;
-import lnhub.actors.api.PolicyUpdate;
-import lnhub.actors.api.RoutingApi.InboundFee;
+import lnhub.actors.forward.HtlcEvent;
+import lnhub.actors.forward.HtlcEvent.Htlc;
+import lnhub.actors.forward.HtlcEvent.What;
+import lnhub.actors.rpc.HistoryQueries;
 import lnhub.ops.api.Messages;
-import lnhub.ops.api.Requests;
-import lnhub.ops.lnrpc.ChannelFeeReport;
-import lnhub.ops.lnrpc.FeeReportResponse;
+import lnhub.ops.lnrpc.Failure.FailureCode;
 import lnhub.ops.lnrpc.ForwardingEvent;
-import lnhub.ops.lnrpc.ForwardingHistoryResponse;
-import lnhub.ops.lnrpc.PolicyUpdateRequest;
-import lnhub.ops.service.channels.ChannelMessages;
-import lnhub.protocol.transactions.OutPoint;
+import lnhub.ops.routerrpc.FailureDetail;
+import lnhub.ops.routerrpc.FinalHtlcEvent;
+import lnhub.ops.routerrpc.ForwardEvent;
+import lnhub.ops.routerrpc.ForwardFailEvent;
+import lnhub.ops.routerrpc.HtlcEvent.EventType;
+import lnhub.ops.routerrpc.HtlcInfo;
+import lnhub.ops.routerrpc.LinkFailEvent;
+import lnhub.ops.routerrpc.SettleEvent;
+import lnhub.ops.routerrpc.SubscribedEvent;
+import lnhub.ops.service.router.PaymentMessages;
+import lnhub.persistence.tables.ForwardingHistory;
+import lnhub.protocol.units.ShortChannelId;
 
-/** Forwards, policies and fees in lnd's messages. */
-public final class ForwardingMessages {
+/** Forwards and HTLC events in lnd's messages. Sides that an HTLC does not have are zero there. */
+final class ForwardingMessages {
+    private static final long NANOS_PER_MS = 1_000_000;
+
     private ForwardingMessages() {
     }
 
-    static FeeReportResponse fees(FeeReport report) {
-        return FeeReportResponse.newBuilder()
-                .addAllChannelFees(report.channels().stream().map(ForwardingMessages::fee).toList())
-                .setDayFeeSum(report.dayFeesMsat() / 1000).setWeekFeeSum(report.weekFeesMsat() / 1000)
-                .setMonthFeeSum(report.monthFeesMsat() / 1000).build();
-    }
-
-    private static ChannelFeeReport fee(ChannelFee fee) {
-        return ChannelFeeReport.newBuilder().setChanId(ChannelMessages.chanId(fee.shortChannelId()))
-                .setChannelPoint(Messages.outPoint(fee.channelPoint())).setBaseFeeMsat(fee.feeBaseMsat())
-                .setFeePerMil(fee.feeProportionalMillionths())
-                .setFeeRate(fee.feeProportionalMillionths() / 1_000_000.0)
-                .setInboundBaseFeeMsat(fee.inbound().baseMsat())
-                .setInboundFeePerMil(fee.inbound().proportionalMillionths()).build();
-    }
-
-    /** @param offset that was asked for: the answer says where the next page starts */
-    static ForwardingHistoryResponse history(List<Forward> forwards, long offset) {
-        return ForwardingHistoryResponse.newBuilder()
-                .addAllForwardingEvents(forwards.stream().map(ForwardingMessages::forward).toList())
-                .setLastOffsetIndex((int) (offset + forwards.size())).build();
-    }
-
-    private static ForwardingEvent forward(Forward forward) {
-        long feeMsat = forward.amountInMsat() - forward.amountOutMsat();
-        return ForwardingEvent.newBuilder().setTimestamp(forward.settled().getEpochSecond())
-                .setTimestampNs(Messages.nanos(forward.settled()))
+    static ForwardingEvent forward(HistoryQueries.Forward forward, Map<ShortChannelId, String> aliases) {
+        ForwardingHistory.Forward row = forward.row();
+        return ForwardingEvent.newBuilder().setTimestamp(row.resolvedMs() / 1000)
+                .setTimestampNs(row.resolvedMs() * NANOS_PER_MS).setIncomingHtlcId(row.incomingHtlc())
                 .setChanIdIn(forward.incoming().value()).setChanIdOut(forward.outgoing().value())
-                .setIncomingHtlcId(forward.incomingHtlcId())
-                .setAmtIn(forward.amountInMsat() / 1000).setAmtOut(forward.amountOutMsat() / 1000)
-                .setAmtInMsat(forward.amountInMsat()).setAmtOutMsat(forward.amountOutMsat())
-                .setFee(feeMsat / 1000).setFeeMsat(feeMsat).build();
+                .setPeerAliasIn(aliases.getOrDefault(forward.incoming(), ""))
+                .setPeerAliasOut(aliases.getOrDefault(forward.outgoing(), ""))
+                .setAmtIn(row.amountInMsat() / 1000).setAmtOut(row.amountOutMsat() / 1000)
+                .setAmtInMsat(row.amountInMsat()).setAmtOutMsat(row.amountOutMsat())
+                .setFee(row.feeMsat() / 1000).setFeeMsat(row.feeMsat()).build();
     }
 
-    private static final long MAX_FEE_MSAT = 0xFFFF_FFFFL;
-
-    static Optional<OutPoint> scope(PolicyUpdateRequest request) {
-        return switch (request.getScopeCase()) {
-            case GLOBAL -> Optional.empty();
-            case CHAN_POINT -> Optional.of(Requests.outPoint(request.getChanPoint()));
-            case SCOPE_NOT_SET -> throw Requests.invalid("either global or chan_point must be set");
-        };
+    static lnhub.ops.routerrpc.HtlcEvent event(HtlcEvent event) {
+        var message = lnhub.ops.routerrpc.HtlcEvent.newBuilder().setTimestampNs(event.atMs() * NANOS_PER_MS)
+                .setEventType(type(event));
+        event.incoming().ifPresent(htlc -> message.setIncomingChannelId(htlc.channel().value())
+                .setIncomingHtlcId(htlc.id()));
+        event.outgoing().ifPresent(htlc -> message.setOutgoingChannelId(htlc.channel().value())
+                .setOutgoingHtlcId(htlc.id()));
+        switch (event.what()) {
+            case What.Subscribed subscribed -> message.setSubscribedEvent(SubscribedEvent.getDefaultInstance());
+            case What.Offered offered -> message.setForwardEvent(ForwardEvent.newBuilder().setInfo(info(event)));
+            case What.Failed failed -> message.setForwardFailEvent(ForwardFailEvent.getDefaultInstance());
+            case What.Settled settled -> message.setSettleEvent(SettleEvent.newBuilder()
+                    .setPreimage(Messages.bytes(settled.preimage())));
+            case What.Refused refused -> message.setLinkFailEvent(refusal(refused).setInfo(info(event)));
+            case What.Ended ended -> message.setFinalHtlcEvent(FinalHtlcEvent.newBuilder()
+                    .setSettled(ended.settled()).setOffchain(!ended.onChain()));
+        }
+        return message.build();
     }
 
-    static PolicyUpdate policy(PolicyUpdateRequest request) {
-        Requests.refuse(request, "create_missing_edge");
-        if (request.getFeeRate() != 0 && request.getFeeRatePpm() != 0) {
-            throw Requests.invalid("fee_rate and fee_rate_ppm are mutually exclusive");
+    /** Of the end of an HTLC lnd does not say what it was. */
+    private static EventType type(HtlcEvent event) {
+        if (event.what() instanceof What.Subscribed || event.what() instanceof What.Ended) {
+            return EventType.UNKNOWN;
         }
-        if (!Double.isFinite(request.getFeeRate())) {
-            throw Requests.invalid("the fee rate must be a number, and is " + request.getFeeRate());
+        if (event.incoming().isEmpty()) {
+            return EventType.SEND;
         }
-        long ppm = request.getFeeRatePpm() != 0 ? Integer.toUnsignedLong(request.getFeeRatePpm())
-                : Math.round(request.getFeeRate() * 1_000_000);
-        if (request.getBaseFeeMsat() < 0 || request.getBaseFeeMsat() > MAX_FEE_MSAT || ppm < 0 || ppm > MAX_FEE_MSAT) {
-            throw Requests.invalid("base_fee_msat and the fee rate in millionths must be 0 to " + MAX_FEE_MSAT);
-        }
-        int delta = Requests.within("time_lock_delta", Integer.toUnsignedLong(request.getTimeLockDelta()), 1, 0xFFFF);
-        boolean minimum = request.getMinHtlcMsatSpecified();
-        return new PolicyUpdate(request.getBaseFeeMsat(), ppm, delta,
-                minimum ? Optional.of(Requests.amountMsat("min_htlc_msat", 0, request.getMinHtlcMsat()))
-                        : Optional.empty(),
-                request.getMaxHtlcMsat() == 0 ? Optional.empty()
-                        : Optional.of(Requests.amountMsat("max_htlc_msat", 0, request.getMaxHtlcMsat())),
-                request.hasInboundFee() ? Optional.of(new InboundFee(request.getInboundFee().getBaseFeeMsat(),
-                        request.getInboundFee().getFeeRatePpm())) : Optional.empty());
+        return event.outgoing().isEmpty() ? EventType.RECEIVE : EventType.FORWARD;
+    }
+
+    private static HtlcInfo info(HtlcEvent event) {
+        Optional<Htlc> in = event.incoming();
+        Optional<Htlc> out = event.outgoing();
+        return HtlcInfo.newBuilder().setIncomingAmtMsat(in.map(Htlc::amountMsat).orElse(0L))
+                .setIncomingTimelock(in.map(Htlc::cltvExpiry).orElse(0L).intValue())
+                .setOutgoingAmtMsat(out.map(Htlc::amountMsat).orElse(0L))
+                .setOutgoingTimelock(out.map(Htlc::cltvExpiry).orElse(0L).intValue()).build();
+    }
+
+    /** By the detail LNDg knows what a channel has lost for lack of balance. It looks at the balance itself, too. */
+    private static LinkFailEvent.Builder refusal(What.Refused refused) {
+        FailureCode code = PaymentMessages.code(refused.failureCode());
+        return LinkFailEvent.newBuilder().setWireFailure(code).setFailureDetail(switch (refused.cause()) {
+            case OTHER -> FailureDetail.NO_DETAIL;
+            case PEER_OFFLINE -> FailureDetail.LINK_NOT_ELIGIBLE;
+            case ABOVE_MAXIMUM -> FailureDetail.HTLC_EXCEEDS_MAX;
+            case NO_SLOT -> FailureDetail.HTLC_ADD_FAILED;
+            case INSUFFICIENT_BALANCE -> FailureDetail.INSUFFICIENT_BALANCE;
+        }).setFailureString(code.name().toLowerCase(Locale.ROOT));
     }
 }

@@ -7,9 +7,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.Forward;
-import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.fees.FeeCalls;
+import lnhub.actors.rpc.HistoryQueries.Failures;
+import lnhub.actors.rpc.HistoryQueries.Forward;
 import lnhub.ops.hubrpc.PageFeeEngine;
 import lnhub.ops.hubrpc.PageForward;
 import lnhub.ops.hubrpc.PageRefusals;
@@ -35,15 +35,15 @@ record PageRouting(PageSources.Graph graph) {
     List<PageForward> forwards(List<Forward> latest) {
         Map<ShortChannelId, String> names = graph.peerAliases().apply(latest.stream()
                 .flatMap(forward -> Stream.of(forward.incoming(), forward.outgoing())).collect(Collectors.toSet()));
-        return latest.stream().map(forward -> PageForward.newBuilder().setAtMs(forward.settled().toEpochMilli())
+        return latest.stream().map(forward -> PageForward.newBuilder().setAtMs(forward.row().resolvedMs())
                 .setChanIdIn(forward.incoming().value()).setChanIdOut(forward.outgoing().value())
                 .setPeerAliasIn(names.getOrDefault(forward.incoming(), ""))
-                .setPeerAliasOut(names.getOrDefault(forward.outgoing(), "")).setAmount(forward.amountOutMsat() / 1000)
-                .setFeeMsat(forward.amountInMsat() - forward.amountOutMsat()).build()).toList();
+                .setPeerAliasOut(names.getOrDefault(forward.outgoing(), ""))
+                .setAmount(forward.row().amountOutMsat() / 1000).setFeeMsat(forward.row().feeMsat()).build()).toList();
     }
 
     /** @param byChannel else each reason stands once, with the channel that had most of it */
-    List<PageRefusals> failures(List<RecentForwardsApi.Failures> failures, boolean byChannel) {
+    List<PageRefusals> failures(List<Failures> failures, boolean byChannel) {
         Map<List<Object>, Count> counts = new HashMap<>();
         failures.stream().map(each -> new Count(RefusalWords.of(each.code(), each.cause()), each.channel(),
                 each.times())).sorted(MOST_FIRST).forEach(count -> counts.merge(

@@ -11,12 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.Forward;
-import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.WalletBalance;
 import lnhub.actors.directory.NodeMember;
 import lnhub.actors.rpc.ChannelView;
+import lnhub.actors.rpc.HistoryQueries.Failures;
+import lnhub.actors.rpc.HistoryQueries.Forward;
 import lnhub.actors.rpc.NodeInfo;
 import lnhub.actors.rpc.PendingChannel;
 import lnhub.actors.services.Refusals;
@@ -65,7 +65,7 @@ public final class PageService implements RpcService {
     private final Map<Integer, Kept<Earned>> earned;
     private final Kept<Profits> profits;
     private final Kept<List<Forward>> forwards;
-    private final Kept<List<RecentForwardsApi.Failures>> failed;
+    private final Kept<List<Failures>> failed;
     private final Kept<PageFeeEngine> feeEngine;
     private final Kept<TowerCalls.Stats> towers;
     private final Kept<OverviewResponse> overview;
@@ -121,7 +121,7 @@ public final class PageService implements RpcService {
         CompletableFuture<Optional<Profits>> profit = profits.get(PATIENCE_MS);
         CompletableFuture<Optional<Earned>> fees = earned.get(Earned.DAYS).get(PATIENCE_MS);
         CompletableFuture<Optional<List<Forward>>> latest = forwards.get(PATIENCE_MS);
-        CompletableFuture<Optional<List<RecentForwardsApi.Failures>>> lost = failed.get(PATIENCE_MS);
+        CompletableFuture<Optional<List<Failures>>> lost = failed.get(PATIENCE_MS);
         CompletableFuture<Optional<PageFeeEngine>> engine = feeEngine.get(PATIENCE_MS);
         CompletableFuture<Optional<TowerCalls.Stats>> backlog = towers.get(PATIENCE_MS);
         return CompletableFuture.allOf(self, processes, balance, open, others, profit, fees, latest, lost, engine,

@@ -10,20 +10,20 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import lnhub.actors.api.FeeRates;
-import lnhub.actors.api.Forward;
-import lnhub.actors.api.GraphEdge;
-import lnhub.actors.api.HtlcEvent;
-import lnhub.actors.api.RecentForwardsApi;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.api.WalletBalance;
 import lnhub.actors.books.BookCalls;
 import lnhub.actors.directory.NodeMember;
 import lnhub.actors.fees.FeeCalls;
+import lnhub.actors.forward.HtlcEvent;
 import lnhub.actors.rpc.ChannelView;
+import lnhub.actors.rpc.GraphQueries.Edge;
+import lnhub.actors.rpc.HistoryQueries.Failures;
+import lnhub.actors.rpc.HistoryQueries.Forward;
 import lnhub.actors.rpc.NodeInfo;
 import lnhub.actors.rpc.PendingChannel;
+import lnhub.actors.rpc.PolicyCalls.FeeRates;
 import lnhub.actors.tower.TowerCalls;
 import lnhub.persistence.tables.BookSums;
 import lnhub.persistence.tables.FeeHistory;
@@ -40,15 +40,15 @@ public record PageSources(Node node, Graph graph, Forwards forwards, Books books
             Supplier<CompletionStage<TowerCalls.Stats>> towers) {
     }
 
-    /** @param edge by its funding output; refuses if the channel is unknown */
+    /** @param edge by its funding output */
     public record Graph(Function<Set<ShortChannelId>, Map<ShortChannelId, String>> peerAliases,
             Supplier<Map<ShortChannelId, FeeRates>> feeRates,
-            Function<OutPoint, CompletionStage<GraphEdge>> edge) {
+            Function<OutPoint, Optional<Edge>> edge) {
     }
 
     public record Forwards(Function<Updates<HtlcEvent>, Subscription> htlcEvents,
             IntFunction<CompletionStage<List<Forward>>> latest,
-            Supplier<CompletionStage<List<RecentForwardsApi.Failures>>> failures) {
+            Supplier<CompletionStage<List<Failures>>> failures) {
     }
 
     public record Books(BiFunction<Optional<LocalDate>, Optional<LocalDate>, CompletionStage<BookCalls.Report>> report,

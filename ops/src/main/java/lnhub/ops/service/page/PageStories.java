@@ -11,12 +11,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lnhub.actors.api.GraphEdge;
-import lnhub.actors.api.HtlcEvent;
-import lnhub.actors.api.Policy;
 import lnhub.actors.api.Refused;
 import lnhub.actors.directory.ShownChannel;
+import lnhub.actors.forward.HtlcEvent;
 import lnhub.actors.rpc.ChannelView;
+import lnhub.actors.rpc.GraphQueries.Edge;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.hubrpc.PageChannelStory;
@@ -35,6 +34,8 @@ import lnhub.persistence.tables.FeeHistory;
 import lnhub.protocol.channel.Balances.InFlight;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.ChannelUpdate;
+import lnhub.routing.graph.Direction;
 
 /**
  * What the page tells of a channel, or of a peer with all its channels.
@@ -64,16 +65,15 @@ record PageStories(PageSources sources, List<ChannelView> channels, int height) 
                 .collect(Collectors.toSet());
         PageChannels rows = PageChannels.of(channels, earned, sources.graph());
         List<ChannelView> shown = PageChannels.mostEarned(channels, earned, MOST_CHANNELS);
-        List<CompletableFuture<PageChannelStory>> told = shown.stream().map(channel -> edge(channel)
-                .thenApply(edge -> channel(channel, edge, rows)).toCompletableFuture()).toList();
+        List<PageChannelStory> told = shown.stream()
+                .map(channel -> channel(channel, sources.graph().edge().apply(channel.channelPoint()), rows)).toList();
         CompletableFuture<List<BookSums.Day>> days = orNone(sources.books().days().of(shown.stream()
                 .flatMap(channel -> earned.account(channel).stream()).collect(Collectors.toSet()),
                 today.minusDays(Earned.DAYS - 1), today));
-        return CompletableFuture.allOf(Stream.concat(told.stream(), Stream.of(days)).toArray(CompletableFuture[]::new))
-                .thenCombine(samples(), (done, samples) -> StoryResponse.newBuilder()
+        return days.thenCombine(samples(), (_, samples) -> StoryResponse.newBuilder()
                         .setPubKey(channels.getFirst().params().remoteNodeId().toHex())
                         .setPeerAlias(rows.aliases().values().stream().findFirst().orElse("")).setBlockHeight(height)
-                        .addAllChannels(told.stream().map(CompletableFuture::join).toList())
+                        .addAllChannels(told)
                         .addAllDays(PageMessages.days(days.join(), today))
                         .addAllFeeSamples(FeeMessages.samples(samples))
                         .addAllRefusals(refusals.reversed().stream().filter(refusal -> concerns(refusal, ids))
@@ -91,17 +91,7 @@ record PageStories(PageSources sources, List<ChannelView> channels, int height) 
                 .completeOnTimeout(List.of(), PageService.PATIENCE_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** What both ends ask for; nothing when the network does not know the channel. */
-    private CompletionStage<Optional<GraphEdge>> edge(ChannelView channel) {
-        try {
-            return sources.graph().edge().apply(channel.channelPoint())
-                    .handle((edge, unknown) -> Optional.ofNullable(edge));
-        } catch (Refused unknown) {
-            return CompletableFuture.completedFuture(Optional.empty());
-        }
-    }
-
-    private static PageChannelStory channel(ChannelView channel, Optional<GraphEdge> edge, PageChannels rows) {
+    private static PageChannelStory channel(ChannelView channel, Optional<Edge> edge, PageChannels rows) {
         ShownChannel shown = channel.shown();
         var message = PageChannelStory.newBuilder().setChannel(rows.open(channel))
                 .setChannelPoint(Messages.outPoint(channel.channelPoint()))
@@ -114,9 +104,9 @@ record PageStories(PageSources sources, List<ChannelView> channels, int height) 
                 .addAllHtlcs(channel.balances().htlcs().stream().sorted(Comparator.comparingLong(InFlight::cltvExpiry))
                         .limit(MOST_HTLCS).map(PageStories::htlc).toList());
         edge.ifPresent(known -> {
-            boolean peerFirst = known.nodeId1().equals(channel.params().remoteNodeId());
-            (peerFirst ? known.policy2() : known.policy1()).map(PageStories::policy).ifPresent(message::setOurs);
-            (peerFirst ? known.policy1() : known.policy2()).map(PageStories::policy).ifPresent(message::setTheirs);
+            int peer = known.nodes().getFirst().equals(channel.params().remoteNodeId()) ? 0 : 1;
+            known.updates().get(1 - peer).map(PageStories::policy).ifPresent(message::setOurs);
+            known.updates().get(peer).map(PageStories::policy).ifPresent(message::setTheirs);
         });
         return message.build();
     }
@@ -126,9 +116,9 @@ record PageStories(PageSources sources, List<ChannelView> channels, int height) 
                 .setExpiryHeight((int) htlc.cltvExpiry()).build();
     }
 
-    private static PagePolicy policy(Policy policy) {
+    private static PagePolicy policy(ChannelUpdate policy) {
         return PagePolicy.newBuilder().setBaseMsat(policy.feeBaseMsat()).setRatePpm(policy.feeProportionalMillionths())
-                .setDisabled(policy.disabled()).build();
+                .setDisabled(Direction.isDisabled(policy)).build();
     }
 
     private static boolean concerns(Refusal refusal, Set<ShortChannelId> channels) {

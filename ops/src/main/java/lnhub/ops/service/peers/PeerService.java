@@ -3,11 +3,14 @@ package lnhub.ops.service.peers;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import lnhub.actors.api.PeerMessage;
-import lnhub.actors.api.PortraitApi;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.directory.ChannelSummary;
+import lnhub.actors.directory.ShownConnection;
+import lnhub.actors.peer.PeerMessage;
+import lnhub.actors.peer.PeerPresence;
 import lnhub.actors.rpc.PeerCalls;
-import lnhub.ops.api.Answers;
+import lnhub.actors.services.OwnAnnouncement;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.OpenStreams;
 import lnhub.ops.api.Requests;
@@ -18,9 +21,11 @@ import lnhub.ops.lnrpc.ConnectPeerResponse;
 import lnhub.ops.lnrpc.CustomMessage;
 import lnhub.ops.lnrpc.DisconnectPeerRequest;
 import lnhub.ops.lnrpc.DisconnectPeerResponse;
+import lnhub.ops.lnrpc.LightningAddress;
 import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.ListPeersRequest;
 import lnhub.ops.lnrpc.ListPeersResponse;
+import lnhub.ops.lnrpc.Peer;
 import lnhub.ops.lnrpc.PeerEvent;
 import lnhub.ops.lnrpc.PeerEventSubscription;
 import lnhub.ops.lnrpc.SendCustomMessageRequest;
@@ -30,6 +35,7 @@ import lnhub.ops.peersrpc.NodeAnnouncementUpdateRequest;
 import lnhub.ops.peersrpc.NodeAnnouncementUpdateResponse;
 import lnhub.ops.peersrpc.PeersGrpc;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.OnionNames;
 
 /** Peers, custom messages, and the node announcement. */
@@ -39,65 +45,71 @@ public final class PeerService implements RpcService {
     private static final long DEFAULT_ONION_CONNECT_SECONDS = 90;
 
     private final PeerCalls peers;
-    private final PortraitApi portrait;
+    private final OwnAnnouncement announcement;
     private final OpenStreams streams;
 
-    public PeerService(PeerCalls peers, PortraitApi portrait, OpenStreams streams) {
+    public PeerService(PeerCalls peers, OwnAnnouncement announcement, OpenStreams streams) {
         this.peers = peers;
-        this.portrait = portrait;
+        this.announcement = announcement;
         this.streams = streams;
     }
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(LightningGrpc.getConnectPeerMethod(), this::connectPeer);
-        rpcs.streaming(LightningGrpc.getListPeersMethod(), this::listPeers);
-        rpcs.streaming(LightningGrpc.getDisconnectPeerMethod(), this::disconnectPeer);
+        rpcs.unary(LightningGrpc.getConnectPeerMethod(), this::connectPeer);
+        rpcs.unary(LightningGrpc.getListPeersMethod(), this::listPeers);
+        rpcs.unary(LightningGrpc.getDisconnectPeerMethod(), this::disconnectPeer);
         rpcs.streaming(LightningGrpc.getSubscribePeerEventsMethod(), this::subscribePeerEvents);
-        rpcs.streaming(LightningGrpc.getSendCustomMessageMethod(), this::sendCustomMessage);
+        rpcs.unary(LightningGrpc.getSendCustomMessageMethod(), this::sendCustomMessage);
         rpcs.streaming(LightningGrpc.getSubscribeCustomMessagesMethod(), this::subscribeCustomMessages);
-        rpcs.streaming(PeersGrpc.getUpdateNodeAnnouncementMethod(), this::updateNodeAnnouncement);
+        rpcs.immediate(PeersGrpc.getUpdateNodeAnnouncementMethod(), this::updateNodeAnnouncement);
     }
 
-    private void connectPeer(ConnectPeerRequest request, StreamObserver<ConnectPeerResponse> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request);
-            String[] address = Requests.hostAndPort(request.getAddr().getHost());
-            if (address[0].isEmpty()) {
-                throw Requests.invalid("addr.host must be host or host:port");
-            }
-            long usual = OnionNames.isOnion(address[0]) ? DEFAULT_ONION_CONNECT_SECONDS : DEFAULT_CONNECT_SECONDS;
-            long seconds = request.getTimeout() == 0 ? usual : request.getTimeout();
-            return peers.connect(Requests.publicKey("addr.pubkey", request.getAddr().getPubkey()), address[0],
-                    Requests.port(address[1]), Duration.ofSeconds(Requests.within("timeout", seconds, 1, 600)),
-                    request.getPerm());
-        }, done -> ConnectPeerResponse.newBuilder()
-                .setStatus("connection to " + request.getAddr().getPubkey() + "@" + request.getAddr().getHost()
-                        + " initiated").build());
+    private CompletionStage<ConnectPeerResponse> connectPeer(ConnectPeerRequest request) {
+        Requests.refuse(request);
+        LightningAddress peer = request.getAddr();
+        String[] address = Requests.hostAndPort(peer.getHost());
+        Refusals.check(!address[0].isEmpty(), "addr.host must be host or host:port");
+        long usual = OnionNames.isOnion(address[0]) ? DEFAULT_ONION_CONNECT_SECONDS : DEFAULT_CONNECT_SECONDS;
+        long seconds = request.getTimeout() == 0 ? usual : request.getTimeout();
+        return peers.connect(Requests.publicKey("addr.pubkey", peer.getPubkey()), address[0], Requests.port(address[1]),
+                        Duration.ofSeconds(Requests.within("timeout", seconds, 1, 600)), request.getPerm())
+                .thenApply(_ -> ConnectPeerResponse.newBuilder()
+                        .setStatus("connection to " + peer.getPubkey() + "@" + peer.getHost() + " initiated").build());
     }
 
-    private void listPeers(ListPeersRequest request, StreamObserver<ListPeersResponse> caller) {
-        Answers.one(caller, peers::peers, PeerMessages::peers);
+    private CompletionStage<ListPeersResponse> listPeers(ListPeersRequest request) {
+        return peers.peers().thenApply(all ->
+                ListPeersResponse.newBuilder().addAllPeers(all.stream().map(PeerService::peer).toList()).build());
     }
 
-    private void disconnectPeer(DisconnectPeerRequest request, StreamObserver<DisconnectPeerResponse> caller) {
-        Answers.one(caller, () -> peers.disconnect(Requests.publicKey("pub_key", request.getPubKey())),
-                done -> DisconnectPeerResponse.newBuilder().setStatus("disconnect initiated").build());
+    private static Peer peer(PeerCalls.Peer peer) {
+        ShownConnection connection = peer.connection();
+        return Peer.newBuilder().setPubKey(connection.nodeId().toHex()).setInbound(connection.incoming())
+                .setAddress(connection.remote().host() + ":" + connection.remote().port())
+                .setBytesSent(connection.bytesSent()).setBytesRecv(connection.bytesReceived())
+                .setSatSent(peer.channels().stream().mapToLong(ChannelSummary::sentMsat).sum() / 1000)
+                .setSatRecv(peer.channels().stream().mapToLong(ChannelSummary::receivedMsat).sum() / 1000)
+                .setPingTime(connection.pingNanos() / 1000).setFlapCount(peer.status().reconnects())
+                .putAllFeatures(Messages.features(peer.status().features().orElse(Features.EMPTY))).build();
+    }
+
+    private CompletionStage<DisconnectPeerResponse> disconnectPeer(DisconnectPeerRequest request) {
+        return peers.disconnect(Requests.publicKey("pub_key", request.getPubKey()))
+                .thenApply(_ -> DisconnectPeerResponse.newBuilder().setStatus("disconnect initiated").build());
     }
 
     private void subscribePeerEvents(PeerEventSubscription request, StreamObserver<PeerEvent> caller) {
-        streams.<lnhub.actors.api.PeerEvent, PeerEvent>open(caller, peers::events,
-                event -> Optional.of(PeerMessages.peer(event)));
+        streams.<PeerPresence, PeerEvent>open(caller, peers::events, peer -> Optional.of(PeerEvent.newBuilder()
+                .setPubKey(peer.nodeId().toHex())
+                .setType(peer.online() ? PeerEvent.EventType.PEER_ONLINE : PeerEvent.EventType.PEER_OFFLINE).build()));
     }
 
-    private void sendCustomMessage(SendCustomMessageRequest request, StreamObserver<SendCustomMessageResponse> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request);
-            int type = Requests.within("type", Integer.toUnsignedLong(request.getType()), PeerMessage.FIRST_TYPE,
-                    0xFFFF);
-            return peers.send(new PeerMessage(Requests.publicKey("peer", request.getPeer()), type,
-                    Bytes.wrap(request.getData().toByteArray())));
-        }, sent -> SendCustomMessageResponse.newBuilder().setStatus("message sent successfully").build());
+    private CompletionStage<SendCustomMessageResponse> sendCustomMessage(SendCustomMessageRequest request) {
+        Requests.refuse(request);
+        return peers.send(Requests.publicKey("peer", request.getPeer()), Integer.toUnsignedLong(request.getType()),
+                        Bytes.wrap(request.getData().toByteArray()))
+                .thenApply(_ -> SendCustomMessageResponse.newBuilder().setStatus("message sent successfully").build());
     }
 
     private void subscribeCustomMessages(SubscribeCustomMessagesRequest request,
@@ -109,13 +121,10 @@ public final class PeerService implements RpcService {
                 .setType(message.type()).setData(Messages.bytes(message.data())).build()));
     }
 
-    private void updateNodeAnnouncement(NodeAnnouncementUpdateRequest request,
-            StreamObserver<NodeAnnouncementUpdateResponse> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request, "feature_updates");
-            PortraitChange change = new PortraitChange(portrait.now(), request);
-            portrait.change(change.portrait());
-            return CompletableFuture.completedStage(change);
-        }, change -> NodeAnnouncementUpdateResponse.newBuilder().addAllOps(change.ops()).build());
+    private NodeAnnouncementUpdateResponse updateNodeAnnouncement(NodeAnnouncementUpdateRequest request) {
+        Requests.refuse(request, "feature_updates");
+        AnnouncementUpdate change = new AnnouncementUpdate(announcement.now(), request);
+        announcement.change(change.fields());
+        return NodeAnnouncementUpdateResponse.newBuilder().addAllOps(change.ops()).build();
     }
 }

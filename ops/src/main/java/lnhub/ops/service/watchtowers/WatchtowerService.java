@@ -3,7 +3,7 @@ package lnhub.ops.service.watchtowers;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.PeerAddress;
+import lnhub.actors.peer.PeerAddress;
 import lnhub.actors.services.Refusals;
 import lnhub.actors.tower.TowerCalls;
 import lnhub.actors.tower.TowerSettings;

@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import lnhub.actors.api.HtlcEvent;
-import lnhub.actors.api.RecentForwardsApi;
+import lnhub.actors.forward.HtlcEvent;
+import lnhub.actors.rpc.HistoryQueries.Failures;
 import lnhub.actors.rpc.PendingChannel;
 import lnhub.ops.api.SamplePage;
 import lnhub.ops.hubrpc.OverviewResponse;
@@ -59,10 +59,10 @@ class PageMessagesTest {
 
     @Test
     void whatFailsMostComesFirst() {
-        List<RecentForwardsApi.Failures> failures = new ArrayList<>(List.of(
-                new RecentForwardsApi.Failures(0, HtlcEvent.Cause.OTHER, SampleNode.SCID, 334)));
+        List<Failures> failures = new ArrayList<>(List.of(
+                new Failures(0, HtlcEvent.Cause.OTHER, SampleNode.SCID, 334)));
         IntStream.range(0, 100).forEach(n -> failures.add(
-                new RecentForwardsApi.Failures(0x1007, HtlcEvent.Cause.NO_SLOT, new ShortChannelId(n), n)));
+                new Failures(0x1007, HtlcEvent.Cause.NO_SLOT, new ShortChannelId(n), n)));
         PageRouting routing = new PageRouting(new SamplePage(1, "peer").sources().graph());
         PageRefusals later = PageRefusals.newBuilder().setWhy("Failed by a later node").setTimes(334)
                 .setChanId(SampleNode.SCID.value()).setPeerAlias("peer").build();

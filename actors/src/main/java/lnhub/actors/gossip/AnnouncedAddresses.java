@@ -1,4 +1,4 @@
-package lnhub.actors.api;
+package lnhub.actors.gossip;
 
 import java.net.InetAddress;
 import java.util.ArrayList;

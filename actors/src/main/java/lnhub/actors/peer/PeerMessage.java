@@ -1,4 +1,4 @@
-package lnhub.actors.api;
+package lnhub.actors.peer;
 
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;

@@ -13,9 +13,8 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import lnhub.actors.api.Decider;
-import lnhub.actors.api.Place;
 import lnhub.actors.api.Refused;
+import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
@@ -35,10 +34,13 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
 /**
- * A program that decides what is forwarded. Channels ask again for what waits, so a question or an answer that gets
- * lost does no harm; each question is passed on once, and no faster than the program reads.
+ * A connected HTLC interceptor. Channels ask again for what they hold, so a request or a resolution that gets lost does
+ * no harm; each HTLC is passed on once, and no faster than the client reads.
+ *
+ * <p>Every resolution but {@link #settle} refuses with NOT_FOUND an HTLC that was never passed on, and ignores one that
+ * is resolved already. After {@link #cancel} what is held goes on after a while, unless an interceptor connects again.
  */
-final class ForwardDecider implements Decider {
+public final class Interceptor implements Subscription {
     /** HTLCs that may wait for one program. */
     static final int MOST = 10_000;
     /** A peer may have at most so many times what is left free beside it, as in the channels that HTLCs go to. */
@@ -52,20 +54,24 @@ final class ForwardDecider implements Decider {
     private final ApiServices services;
     private final Updates<HeldForward> updates;
     private final Runnable left;
-    private final Map<Place, Question> waiting = new HashMap<>();
+    private final Map<HtlcKey, Question> waiting = new HashMap<>();
     /**
      * The oldest first. A channel that asks again may have lost the answer, or be about to carry it out: asked anew,
      * the program might pay for an HTLC that it has failed.
      */
-    private final SequencedMap<Place, Answer> answered = new LinkedHashMap<>();
+    private final SequencedMap<HtlcKey, Answer> answered = new LinkedHashMap<>();
     /** Preimages that were given, the oldest first: a channel that asks again has lost its own with a failed write. */
-    private final SequencedMap<Place, Bytes32> taken = new LinkedHashMap<>();
+    private final SequencedMap<HtlcKey, Bytes32> taken = new LinkedHashMap<>();
     private final LastPreimages last;
     private final Queue<HeldForward> unsent = new ArrayDeque<>();
     private Runnable unlisten = () -> { };
     private boolean sending;
     private long sendingSince;
     private volatile boolean over;
+
+    /** An HTLC by the channel that it came by. */
+    public record HtlcKey(ShortChannelId channel, long htlcId) {
+    }
 
     /** What must be known of an HTLC to answer for it. @param onion hash of what the next node would get */
     private record Question(ChannelRef channel, Bytes32 paymentHash, Bytes32 onion, long expiry,
@@ -84,7 +90,7 @@ final class ForwardDecider implements Decider {
         return Hashes.sha256(all.toString().getBytes(StandardCharsets.US_ASCII));
     }
 
-    private ForwardDecider(ApiServices services, Updates<HeldForward> updates, Runnable left) {
+    private Interceptor(ApiServices services, Updates<HeldForward> updates, Runnable left) {
         this.services = services;
         this.updates = updates;
         this.left = left;
@@ -92,10 +98,10 @@ final class ForwardDecider implements Decider {
     }
 
     /** @param left told when the program has ended its stream itself */
-    static ForwardDecider start(ApiServices services, Updates<HeldForward> updates, Runnable left) {
-        ForwardDecider decider = new ForwardDecider(services, updates, left);
-        decider.listen();
-        return decider;
+    static Interceptor start(ApiServices services, Updates<HeldForward> updates, Runnable left) {
+        Interceptor interceptor = new Interceptor(services, updates, left);
+        interceptor.listen();
+        return interceptor;
     }
 
     private synchronized void listen() {
@@ -111,7 +117,7 @@ final class ForwardDecider implements Decider {
     private enum Heard { NEW, KNOWN, TOO_MANY, UNREAD }
 
     private void ask(HeldForward forward) {
-        Optional<Bytes32> preimage = preimage(new Place(forward.incoming(), forward.place().htlcId()))
+        Optional<Bytes32> preimage = preimage(new HtlcKey(forward.incoming(), forward.place().htlcId()))
                 .filter(known -> Hashes.sha256(known.unsafeArray()).equals(forward.paymentHash()));
         if (preimage.isPresent()) {
             tell(forward.place().incoming(), new Command.EndHeld(forward.place().htlcId(),
@@ -130,7 +136,7 @@ final class ForwardDecider implements Decider {
         }
     }
 
-    private synchronized Optional<Bytes32> preimage(Place place) {
+    private synchronized Optional<Bytes32> preimage(HtlcKey place) {
         return Optional.ofNullable(taken.get(place));
     }
 
@@ -138,7 +144,7 @@ final class ForwardDecider implements Decider {
         if (sending && System.nanoTime() - sendingSince > READ_WITHIN_NANOS) {
             return Heard.UNREAD;
         }
-        Place place = new Place(forward.incoming(), forward.place().htlcId());
+        HtlcKey place = new HtlcKey(forward.incoming(), forward.place().htlcId());
         if (over || waiting.containsKey(place)) {
             return Heard.KNOWN;
         }
@@ -195,14 +201,13 @@ final class ForwardDecider implements Decider {
 
     // --- answers ---
 
-    @Override
-    public void resume(Place place, long amountMsat) {
+    /** @param amountMsat what the next node gets; 0: what the sender asks for */
+    public void resume(HtlcKey place, long amountMsat) {
         Refusals.check(amountMsat >= 0, "out_amount_msat must be less than 2^63");
         answer(place, question -> new Command.ResumeHeld(place.htlcId(), amountMsat));
     }
 
-    @Override
-    public void settle(Place place, Bytes32 preimage) {
+    public void settle(HtlcKey place, Bytes32 preimage) {
         Bytes32 hash = Hashes.sha256(preimage.unsafeArray());
         synchronized (this) {
             Question question = waiting.get(place);
@@ -233,24 +238,24 @@ final class ForwardDecider implements Decider {
                 .map(NodeChannels.Seen::ref).findFirst());
     }
 
-    @Override
-    public void fail(Place place, int code) {
+    /** @param code of temporary_channel_failure, or of an onion that the next node could not read (BOLT 4) */
+    public void fail(HtlcKey place, int code) {
         answer(place, question -> new Command.EndHeld(place.htlcId(),
                 (code & FailureMessage.BADONION) == 0 ? BUSY
                         : new Settlement.FailedMalformed(code, question.onion())));
     }
 
-    @Override
-    public void fail(Place place, Bytes reason) {
+    /** @param reason as the next node would have encrypted it */
+    public void fail(HtlcKey place, Bytes reason) {
         end(place, new Settlement.Failed(reason));
     }
 
-    private void end(Place place, Settlement outcome) {
+    private void end(HtlcKey place, Settlement outcome) {
         answer(place, question -> new Command.EndHeld(place.htlcId(), outcome));
     }
 
     /** A second answer changes nothing. */
-    private synchronized void answer(Place place, Function<Question, Command> what) {
+    private synchronized void answer(HtlcKey place, Function<Question, Command> what) {
         Question question = waiting.remove(place);
         if (question != null) {
             Command command = what.apply(question);
@@ -268,9 +273,9 @@ final class ForwardDecider implements Decider {
         services.channels().entities().apply(channel).tell(new ChannelCommand.Tell(command));
     }
 
-    @Override
+    /** The client has ended its stream itself: what is held goes on at once, unless an interceptor is required. */
     public void leave() {
-        Map<Place, Question> waited = stop();
+        Map<HtlcKey, Question> waited = stop();
         left.run();
         if (!services.news().plugins().required()) {
             waited.forEach((place, question) ->
@@ -284,11 +289,11 @@ final class ForwardDecider implements Decider {
     }
 
     /** @return what has waited for it */
-    private synchronized Map<Place, Question> stop() {
+    private synchronized Map<HtlcKey, Question> stop() {
         over = true;
         unlisten.run();
         last.repeat();
-        Map<Place, Question> left = Map.copyOf(waiting);
+        Map<HtlcKey, Question> left = Map.copyOf(waiting);
         waiting.clear();
         unsent.clear();
         return left;

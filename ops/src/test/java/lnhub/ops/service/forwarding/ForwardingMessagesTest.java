@@ -6,9 +6,9 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import com.google.protobuf.TextFormat;
 import java.util.Optional;
 import java.util.stream.Stream;
-import lnhub.actors.api.HtlcEvent;
-import lnhub.actors.api.HtlcEvent.Htlc;
-import lnhub.actors.api.HtlcEvent.What;
+import lnhub.actors.forward.HtlcEvent;
+import lnhub.actors.forward.HtlcEvent.Htlc;
+import lnhub.actors.forward.HtlcEvent.What;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** HTLC events in lnd's messages. */
-class HtlcMessagesTest {
+class ForwardingMessagesTest {
     private static final Htlc IN = new Htlc(new ShortChannelId(1), 3, 1_001, 740);
     private static final Htlc OUT = new Htlc(new ShortChannelId(2), 4, 1_000, 700);
     private static final String IN_IDS = "incoming_channel_id: 1 incoming_htlc_id: 3 ";
@@ -47,7 +47,8 @@ class HtlcMessagesTest {
     @ParameterizedTest
     @MethodSource("events")
     void anEventShowsTheSidesThatItHas(Htlc in, Htlc out, What what, String expected) throws Exception {
-        assertThat(HtlcMessages.event(new HtlcEvent(Optional.ofNullable(in), Optional.ofNullable(out), what, 123)))
+        assertThat(ForwardingMessages.event(new HtlcEvent(Optional.ofNullable(in), Optional.ofNullable(out), what,
+                123)))
                 .isEqualTo(TextFormat.parse("timestamp_ns: 123000000 " + expected,
                         lnhub.ops.routerrpc.HtlcEvent.class));
     }

@@ -1,4 +1,4 @@
-package lnhub.actors.api;
+package lnhub.actors.forward;
 
 import java.util.Optional;
 import lnhub.protocol.units.Bytes32;

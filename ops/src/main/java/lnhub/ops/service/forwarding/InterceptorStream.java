@@ -4,9 +4,9 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.actors.api.Decider;
-import lnhub.actors.api.Place;
 import lnhub.actors.api.Updates;
+import lnhub.actors.rpc.Interceptor;
+import lnhub.actors.rpc.Interceptor.HtlcKey;
 import lnhub.actors.rpc.InterceptorCalls;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.OpenStreams;
@@ -21,10 +21,10 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
 
 /**
- * One program that decides what is forwarded, in lnd's messages: the answers that it gives. What is wrong with one ends
- * the stream, as in lnd; what waits for it goes on after a while, unless it is back.
+ * The server's side of HtlcInterceptor. A bad response ends the stream, as in lnd; what is held goes on after a while,
+ * unless the client is back.
  */
-final class Interception implements StreamObserver<ForwardHtlcInterceptResponse> {
+final class InterceptorStream implements StreamObserver<ForwardHtlcInterceptResponse> {
     /** An encrypted failure message: 256 bytes, their two lengths and a hash (BOLT 4, "Returning Errors"). */
     private static final int FAILURE_SIZE = 256 + 4 + 32;
     /** What may be failed here, by the codes of BOLT 4. lnd takes no others either. */
@@ -35,30 +35,30 @@ final class Interception implements StreamObserver<ForwardHtlcInterceptResponse>
             FailureCode.INVALID_ONION_HMAC, FailureMessage.INVALID_ONION_HMAC,
             FailureCode.INVALID_ONION_KEY, FailureMessage.INVALID_ONION_KEY);
 
-    private Optional<Decider> decider = Optional.empty();
-    private Optional<Updates<HeldForward>> questions = Optional.empty();
+    private Optional<Interceptor> interceptor = Optional.empty();
+    private Optional<Updates<HeldForward>> requests = Optional.empty();
 
-    private Interception() {
+    private InterceptorStream() {
     }
 
-    static Interception begin(InterceptorCalls interceptor, OpenStreams streams,
+    static InterceptorStream begin(InterceptorCalls calls, OpenStreams streams,
             StreamObserver<ForwardHtlcInterceptRequest> caller) {
-        Interception answers = new Interception();
+        InterceptorStream stream = new InterceptorStream();
         streams.<HeldForward, ForwardHtlcInterceptRequest>open(caller, updates -> {
-            Decider decider = interceptor.decideForwards(updates);
-            answers.begun(decider, updates);
-            return decider;
-        }, forward -> Optional.of(question(forward)));
-        return answers;
+            Interceptor interceptor = calls.connect(updates);
+            stream.begun(interceptor, updates);
+            return interceptor;
+        }, forward -> Optional.of(request(forward)));
+        return stream;
     }
 
-    private synchronized void begun(Decider begun, Updates<HeldForward> updates) {
-        decider = Optional.of(begun);
-        questions = Optional.of(updates);
+    private synchronized void begun(Interceptor begun, Updates<HeldForward> updates) {
+        interceptor = Optional.of(begun);
+        requests = Optional.of(updates);
     }
 
-    private static ForwardHtlcInterceptRequest question(HeldForward forward) {
-        var question = ForwardHtlcInterceptRequest.newBuilder()
+    private static ForwardHtlcInterceptRequest request(HeldForward forward) {
+        var request = ForwardHtlcInterceptRequest.newBuilder()
                 .setIncomingCircuitKey(CircuitKey.newBuilder().setChanId(forward.incoming().value())
                         .setHtlcId(forward.place().htlcId()))
                 .setIncomingAmountMsat(forward.amountInMsat()).setIncomingExpiry((int) forward.expiryIn())
@@ -66,62 +66,62 @@ final class Interception implements StreamObserver<ForwardHtlcInterceptResponse>
                 .setOutgoingRequestedChanId(forward.wanted().value())
                 .setOutgoingAmountMsat(forward.amountOutMsat()).setOutgoingExpiry((int) forward.expiryOut())
                 .setOnionBlob(Messages.bytes(forward.onion())).setAutoFailHeight(forward.failedAt());
-        forward.records().forEach((type, value) -> question.putCustomRecords(type, Messages.bytes(value)));
-        return question.build();
+        forward.records().forEach((type, value) -> request.putCustomRecords(type, Messages.bytes(value)));
+        return request.build();
     }
 
     @Override
-    public synchronized void onNext(ForwardHtlcInterceptResponse answer) {
-        decider.ifPresent(deciding -> {
+    public synchronized void onNext(ForwardHtlcInterceptResponse response) {
+        interceptor.ifPresent(connected -> {
             try {
-                decide(answer, deciding);
+                resolve(response, connected);
             } catch (RuntimeException refused) {
-                decider = Optional.empty();
-                questions.orElseThrow().failed(refused);
+                interceptor = Optional.empty();
+                requests.orElseThrow().failed(refused);
             }
         });
     }
 
-    private static void decide(ForwardHtlcInterceptResponse answer, Decider decider) {
-        Requests.refuse(answer);
-        if (!answer.hasIncomingCircuitKey()) {
+    private static void resolve(ForwardHtlcInterceptResponse response, Interceptor interceptor) {
+        Requests.refuse(response);
+        if (!response.hasIncomingCircuitKey()) {
             throw Requests.invalid("CircuitKey missing from ForwardHtlcInterceptResponse");
         }
-        Place place = new Place(new ShortChannelId(answer.getIncomingCircuitKey().getChanId()),
-                answer.getIncomingCircuitKey().getHtlcId());
-        switch (answer.getAction()) {
-            case RESUME -> decider.resume(place, 0);
+        HtlcKey key = new HtlcKey(new ShortChannelId(response.getIncomingCircuitKey().getChanId()),
+                response.getIncomingCircuitKey().getHtlcId());
+        switch (response.getAction()) {
+            case RESUME -> interceptor.resume(key, 0);
             case RESUME_MODIFIED -> {
-                Requests.refuse(answer, "in_amount_msat", "out_wire_custom_records");
-                decider.resume(place, answer.getOutAmountMsat());
+                Requests.refuse(response, "in_amount_msat", "out_wire_custom_records");
+                interceptor.resume(key, response.getOutAmountMsat());
             }
-            case SETTLE -> decider.settle(place, Requests.bytes32("preimage", answer.getPreimage()));
-            case FAIL -> fail(answer, place, decider);
-            case UNRECOGNIZED -> throw Requests.invalid("unrecognized resolve action " + answer.getActionValue());
+            case SETTLE -> interceptor.settle(key, Requests.bytes32("preimage", response.getPreimage()));
+            case FAIL -> fail(response, key, interceptor);
+            case UNRECOGNIZED -> throw Requests.invalid("unrecognized resolve action " + response.getActionValue());
         }
     }
 
-    private static void fail(ForwardHtlcInterceptResponse answer, Place place, Decider decider) {
-        ByteString message = answer.getFailureMessage();
+    private static void fail(ForwardHtlcInterceptResponse response, HtlcKey key, Interceptor interceptor) {
+        ByteString message = response.getFailureMessage();
         if (message.isEmpty()) {
-            Integer code = CODES.get(answer.getFailureCode());
+            Integer code = CODES.get(response.getFailureCode());
             if (code == null) {
-                throw Requests.invalid("unsupported failure code: " + answer.getFailureCode() + "; allowed are"
+                throw Requests.invalid("unsupported failure code: " + response.getFailureCode() + "; allowed are"
                         + " TEMPORARY_CHANNEL_FAILURE, INVALID_ONION_VERSION, INVALID_ONION_HMAC, INVALID_ONION_KEY");
             }
-            decider.fail(place, code);
+            interceptor.fail(key, code);
             return;
         }
-        if (answer.getFailureCodeValue() != 0) {
+        if (response.getFailureCodeValue() != 0) {
             throw Requests.invalid("failure message and failure code are mutually exclusive");
         }
         if (message.size() != FAILURE_SIZE) {
             throw Requests.invalid("failure_message must be " + FAILURE_SIZE + " bytes, got " + message.size());
         }
-        decider.fail(place, Bytes.wrap(message.toByteArray()));
+        interceptor.fail(key, Bytes.wrap(message.toByteArray()));
     }
 
-    /** The client has gone: that ends its stream of questions too, and with it all. */
+    /** The client has gone: that ends its stream of requests too, and with it all. */
     @Override
     public void onError(Throwable gone) {
     }
@@ -129,8 +129,8 @@ final class Interception implements StreamObserver<ForwardHtlcInterceptResponse>
     /** It says no more, so nothing can wait for it. */
     @Override
     public synchronized void onCompleted() {
-        decider.ifPresent(Decider::leave);
-        decider = Optional.empty();
-        questions.ifPresent(Updates::completed);
+        interceptor.ifPresent(Interceptor::leave);
+        interceptor = Optional.empty();
+        requests.ifPresent(Updates::completed);
     }
 }

@@ -1,4 +1,4 @@
-package lnhub.actors.api;
+package lnhub.actors.gossip;
 
 import java.util.List;
 import lnhub.protocol.units.Bytes;
@@ -11,10 +11,10 @@ import lnhub.protocol.units.WrittenText;
  * @param rgbColor  0xRRGGBB
  * @param addresses where others can connect to it, as host:port; IPv6 in brackets
  */
-public record NodePortrait(String alias, int rgbColor, List<String> addresses) {
+public record AnnouncementFields(String alias, int rgbColor, List<String> addresses) {
     public static final int MAX_ALIAS_BYTES = 32;
 
-    public NodePortrait {
+    public AnnouncementFields {
         addresses = List.copyOf(addresses);
     }
 

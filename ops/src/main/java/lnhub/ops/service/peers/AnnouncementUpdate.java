@@ -2,7 +2,7 @@ package lnhub.ops.service.peers;
 
 import java.util.ArrayList;
 import java.util.List;
-import lnhub.actors.api.NodePortrait;
+import lnhub.actors.gossip.AnnouncementFields;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.lnrpc.Op;
@@ -10,12 +10,12 @@ import lnhub.ops.peersrpc.NodeAnnouncementUpdateRequest;
 import lnhub.ops.peersrpc.UpdateAction;
 import lnhub.ops.peersrpc.UpdateAddressAction;
 
-/** What a request of lnd's makes of what the node says of itself, and what that changes, in lnd's words. */
-final class PortraitChange {
+/** The node announcement after an UpdateNodeAnnouncement, and the changes in lnd's words. */
+final class AnnouncementUpdate {
     private final List<Op> ops = new ArrayList<>();
-    private final NodePortrait portrait;
+    private final AnnouncementFields fields;
 
-    PortraitChange(NodePortrait before, NodeAnnouncementUpdateRequest request) {
+    AnnouncementUpdate(AnnouncementFields before, NodeAnnouncementUpdateRequest request) {
         int color = request.getColor().isEmpty() ? before.rgbColor() : color(request.getColor());
         String alias = request.getAlias().isEmpty() ? before.alias() : request.getAlias();
         List<String> addresses = addresses(before.addresses(), request.getAddressUpdatesList());
@@ -28,11 +28,11 @@ final class PortraitChange {
         if (ops.isEmpty()) {
             throw Requests.invalid("unable to detect any new values to update the node announcement");
         }
-        portrait = new NodePortrait(alias, color, addresses);
+        fields = new AnnouncementFields(alias, color, addresses);
     }
 
-    NodePortrait portrait() {
-        return portrait;
+    AnnouncementFields fields() {
+        return fields;
     }
 
     List<Op> ops() {

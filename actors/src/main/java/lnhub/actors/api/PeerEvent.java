@@ -1,6 +1,0 @@
-package lnhub.actors.api;
-
-import lnhub.protocol.crypto.PublicKey;
-
-public record PeerEvent(PublicKey nodeId, boolean online) {
-}
