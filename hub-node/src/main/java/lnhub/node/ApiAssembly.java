@@ -54,6 +54,7 @@ import lnhub.ops.service.forwarding.ForwardingService;
 import lnhub.ops.service.forwarding.PolicyService;
 import lnhub.ops.service.funding.FundingService;
 import lnhub.ops.service.graph.GraphService;
+import lnhub.ops.service.invoices.HubOfferService;
 import lnhub.ops.service.invoices.InvoiceService;
 import lnhub.ops.service.invoices.OfferService;
 import lnhub.ops.service.node.MacaroonService;
@@ -128,8 +129,9 @@ final class ApiAssembly implements AutoCloseable {
                 new ChainService(new BlockQueries(node), new ChainNotifier(node), streams),
                 new InvoiceService(invoices, actors.nodeInvoices(), actors.ledger(), streams),
                 new OfferService(actors.offers()),
+                new HubOfferService(actors.offers()),
                 new PaymentService(payments, actors.nodePayments(), actors.ledger(), streams),
-                new RouteService(invoices, new RouteQueries(node)),
+                new RouteService(invoices, new RouteQueries(node), actors.missionControl()),
                 new MissionControlService(actors.missionControl()),
                 new GraphService(graph, streams),
                 new PeerService(new PeerCalls(node), node.network().announcement(), streams),

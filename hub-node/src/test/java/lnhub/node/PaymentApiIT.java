@@ -15,19 +15,26 @@ import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import lnhub.node.config.Networks;
 import lnhub.ops.command.NodeClient;
+import lnhub.ops.hubrpc.OffersGrpc;
 import lnhub.ops.invoicesrpc.AddHoldInvoiceRequest;
 import lnhub.ops.invoicesrpc.AddHoldInvoiceResp;
 import lnhub.ops.invoicesrpc.CancelInvoiceMsg;
+import lnhub.ops.invoicesrpc.CreateOfferResponse;
+import lnhub.ops.invoicesrpc.DecodeOfferResponse;
 import lnhub.ops.invoicesrpc.InvoicesGrpc;
 import lnhub.ops.invoicesrpc.LookupInvoiceMsg;
 import lnhub.ops.invoicesrpc.LookupModifier;
+import lnhub.ops.invoicesrpc.Offer;
 import lnhub.ops.invoicesrpc.SettleInvoiceMsg;
 import lnhub.ops.invoicesrpc.SubscribeSingleInvoiceRequest;
 import lnhub.ops.lnrpc.AddInvoiceResponse;
@@ -109,11 +116,11 @@ class PaymentApiIT {
     private Node bob;
     private RouteHint toBob;
 
-    private record Node(String id, NodeClient client, LightningGrpc.LightningBlockingStub lightning,
+    private record Node(String id, Cli cli, NodeClient client, LightningGrpc.LightningBlockingStub lightning,
             RouterGrpc.RouterBlockingStub router, InvoicesGrpc.InvoicesBlockingStub invoices) {
         static Node of(HubNode node) {
             NodeClient client = node.client();
-            return new Node(node.nodeId().toHex(), client, client.lightning(), client.router(),
+            return new Node(node.nodeId().toHex(), new Cli(node), client, client.lightning(), client.router(),
                     InvoicesGrpc.newBlockingStub(client.lightning().getChannel()));
         }
 
@@ -317,6 +324,49 @@ class PaymentApiIT {
         assertThat(updates.getLast().getFailureReason()).isEqualTo(PaymentFailureReason.FAILURE_REASON_NO_ROUTE);
     }
 
+    @Test
+    void anOfferIsCreatedDisabledAndEnabledByLndsRpcs() {
+        long expiry = Instant.now().getEpochSecond() + 3_600;
+        // Until then its invoices would have paths that begin at the hub.
+        Await.value("bob's channel in his graph", bob::edge);
+        CreateOfferResponse created = call(bob, InvoicesGrpc.getCreateOfferMethod(),
+                "description: 'tea' amount_msat: 5000 quantity_max: 0 public_node_id: true absolute_expiry: " + expiry);
+        String text = "offer: '" + created.getOffer() + "'";
+        String hash = "offer_hash: '" + TextFormat.escapeBytes(created.getOfferHash()) + "'";
+        assertThat(call(hub, InvoicesGrpc.getDecodeOfferMethod(), text).toBuilder().clearOfferPaths().build())
+                .isEqualTo(DecodeOfferResponse.newBuilder().setOfferHash(created.getOfferHash()).setDescription("tea")
+                        .setAmount(5_000).setQuantityMax(0).setAbsoluteExpiry(expiry).setOfferIssuerId(bob.key())
+                        .addChains(Networks.REGTEST.chainHash().toHex()).build());
+        String invoice = call(hub, OffersGrpc.getFetchInvoiceMethod(), text + " quantity: 3").getInvoice();
+
+        call(bob, InvoicesGrpc.getDisableOfferMethod(), hash);
+        assertThat(call(bob, InvoicesGrpc.getListOffersMethod(), "num_max_offers: 5000").getOffersList())
+                .extracting(Offer::getOffer, Offer::getDisabled).containsExactly(tuple(created.getOffer(), true));
+        assertThatThrownBy(() -> call(hub, OffersGrpc.getFetchInvoiceMethod(), text)).hasMessageContaining("disabled");
+        assertThat(hub.pay(paying(invoice)).getStatus()).isEqualTo(PaymentStatus.FAILED);
+
+        bob.cli.ask("enableoffer " + HexFormat.of().formatHex(created.getOfferHash().toByteArray()));
+        assertThat(hub.pay(paying(invoice))).extracting(Payment::getStatus, Payment::getValueMsat)
+                .containsExactly(PaymentStatus.SUCCEEDED, 15_000L);
+
+        String next = bob.cli.ask("createoffer --public_node_id --expiry 1h30m").path("offer").asText();
+        long first = call(bob, InvoicesGrpc.getListOffersMethod(), "num_max_offers: 1").getLastIndexOffset();
+        assertThat(call(bob, InvoicesGrpc.getListOffersMethod(), "index_offset: " + first).getOffersList())
+                .extracting(Offer::getOffer).containsExactly(next);
+    }
+
+    @Test
+    void aRoutesSuccessProbabilityFollowsMissionControl() {
+        QueryRoutesRequest request = routeToBob().setUseMissionControl(true).build();
+        alice.router.resetMissionControl(ResetMissionControlRequest.getDefaultInstance());
+        assertThat(alice.lightning.queryRoutes(routeToBob().build()).getSuccessProb()).isOne();
+        assertThat(alice.lightning.queryRoutes(request).getSuccessProb()).isEqualTo(0.95 * 0.6);
+
+        alice.pay(paying(bob.invoice(toBob).getPaymentRequest()));
+
+        Await.until("the success to count", () -> alice.lightning.queryRoutes(request).getSuccessProb() == 0.95 * 0.95);
+    }
+
     private QueryRoutesRequest.Builder routeToBob() {
         return QueryRoutesRequest.newBuilder().setPubKey(bob.id).setAmtMsat(AMOUNT_MSAT).addRouteHints(toBob);
     }
@@ -453,6 +503,7 @@ class PaymentApiIT {
         String route = "payment_hash: " + unknown + " route { total_amt_msat: 9 hops { pub_key: '" + hub.id + "' ";
         var lookup = InvoicesGrpc.getLookupInvoiceV2Method();
         var hold = InvoicesGrpc.getAddHoldInvoiceMethod();
+        var offer = InvoicesGrpc.getCreateOfferMethod();
         var deleteAll = LightningGrpc.getDeleteAllPaymentsMethod();
         var send = RouterGrpc.getSendToRouteV2Method();
         var learn = RouterGrpc.getXImportMissionControlMethod();
@@ -471,6 +522,16 @@ class PaymentApiIT {
                 arguments(InvoicesGrpc.getCancelInvoiceMethod(), "payment_hash: " + unknown, "NOT_FOUND",
                         "unable to locate invoice"),
                 arguments(InvoicesGrpc.getCancelInvoiceMethod(), "", INVALID, "payment_hash must be 32 bytes, got 0"),
+                arguments(offer, "", INVALID, "public_node_id must be set"),
+                arguments(offer, "blinded_path_config { num_hops: 2 }", INVALID, "blinded_path_config is not"),
+                arguments(offer, "public_node_id: true amount_msat: 5000", INVALID, "requires a description"),
+                arguments(offer, "public_node_id: true absolute_expiry: 9", INVALID, "absolute_expiry must be"),
+                arguments(offer, "public_node_id: true quantity_max: 0x8000000000000000", INVALID, "too large"),
+                arguments(InvoicesGrpc.getDecodeOfferMethod(),
+                        "offer: 'lno1pgx9getnwss8vetrw3hhyuckyypwa3eyt44h6txtxquqh7lz5djge4afgfjn7k4rgrkuag0jsd5xvxg'",
+                        INVALID, "for another network"),
+                arguments(InvoicesGrpc.getDisableOfferMethod(), "", INVALID, "offer_hash must be 32 bytes"),
+                arguments(InvoicesGrpc.getEnableOfferMethod(), "offer_hash: " + unknown, "NOT_FOUND", "no offer has"),
                 arguments(LightningGrpc.getListInvoicesMethod(), "creation_date_start: 1099511627776", INVALID,
                         "must be seconds since 1970"),
                 arguments(LightningGrpc.getListPaymentsMethod(), "creation_date_start: 5 creation_date_end: 5", INVALID,

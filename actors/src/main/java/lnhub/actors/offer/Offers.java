@@ -38,6 +38,8 @@ import org.slf4j.LoggerFactory;
 
 /** The node's offers and those of others, for the API and for the onion messages that end here. For all threads. */
 public final class Offers {
+    public static final int MAX_PAGE = OwnOffers.MAX_LIMIT;
+
     private static final Logger LOG = LoggerFactory.getLogger(Offers.class);
     private static final int MAX_TEXT_BYTES = Invoice.MAX_FIELD_SIZE;
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
@@ -56,11 +58,6 @@ public final class Offers {
     private final Allowance answers = new Allowance(50, 10);
 
     public record Store(OwnOffers table, Questions blocking) {
-    }
-
-    /** @param amountMsat empty: the payer chooses */
-    public record NewOffer(Optional<Long> amountMsat, String description, Optional<String> issuer,
-            Optional<Long> expirySeconds) {
     }
 
     /** @param key that seals offers; the same in all processes, and not that of the invoices */
@@ -148,16 +145,25 @@ public final class Offers {
         return invoices.write(request, amountMsat, now(), over);
     }
 
+    /** The absolute expiry of an offer that lasts so long from now. */
+    public long expiryIn(long seconds) {
+        Refusals.within("the expiry in seconds", seconds, 1, LONGEST_EXPIRY_SECONDS);
+        return now() + seconds;
+    }
+
+    /** Refuses an absolute expiry that is not in the future, or more than a century ahead. */
+    public long expiryAt(long epochSeconds) {
+        Refusals.within("absolute_expiry", epochSeconds, now() + 1, now() + LONGEST_EXPIRY_SECONDS);
+        return epochSeconds;
+    }
+
     /** It is answered until it expires or is disabled. */
-    public CompletionStage<Row> add(NewOffer wanted) {
+    public CompletionStage<Row> add(Bolt12Offer.Terms wanted) {
         wanted.amountMsat().ifPresent(amount -> Refusals.within("the amount in millisatoshi", amount,
                 OfferInvoices.LEAST_MSAT, Invoice.MAX_AMOUNT_MSAT));
-        wanted.expirySeconds().ifPresent(it -> Refusals.within("the expiry in seconds", it, 1, LONGEST_EXPIRY_SECONDS));
         checkText("the description", wanted.description());
         wanted.issuer().ifPresent(issuer -> checkText("the issuer", issuer));
-        String text = Bolt12Offer.write(key, chain, messenger.entrances().nodeId(), paths.forRequests(),
-                wanted.amountMsat(), wanted.description(), wanted.issuer(),
-                wanted.expirySeconds().map(seconds -> now() + seconds));
+        String text = Bolt12Offer.write(key, chain, messenger.entrances().nodeId(), paths.forRequests(), wanted);
         return store.blocking.ask(() -> {
             Row offer = stored(text);
             if (offer.disabled()) {
@@ -175,7 +181,7 @@ public final class Offers {
 
     /** The oldest first. @param after the number of the last one of the page before; 0 for the first page */
     public CompletionStage<List<Row>> list(long after, int limit) {
-        Refusals.within("the number of offers", limit, 1, OwnOffers.MAX_LIMIT);
+        Refusals.within("the number of offers", limit, 1, MAX_PAGE);
         return store.blocking.ask(() -> store.table.page(after, limit));
     }
 
@@ -183,9 +189,15 @@ public final class Offers {
     public CompletionStage<Row> disable(String offer) {
         boolean byId = offer.strip().matches("[0-9a-fA-F]{64}");
         Refusals.check(byId || isOwn(decode(offer)), "another node has made this offer");
+        return byId ? setDisabled(Bytes32.fromHex(offer.strip()), true)
+                : store.blocking.ask(() -> stored(Bolt12Text.bare(offer)))
+                        .thenCompose(row -> setDisabled(row.id(), true));
+    }
+
+    /** A disabled offer gets no new invoices, and those that it has are not paid. Refuses with NOT_FOUND. */
+    public CompletionStage<Row> setDisabled(Bytes32 id, boolean disabled) {
         return store.blocking.ask(() -> {
-            Bytes32 id = byId ? Bytes32.fromHex(offer.strip()) : stored(Bolt12Text.bare(offer)).id();
-            store.table.disable(id);
+            store.table.setDisabled(id, disabled);
             return store.table.find(id).orElseThrow(() -> Refusals.notFound("no offer has the id " + id));
         });
     }
@@ -200,6 +212,17 @@ public final class Offers {
 
     public boolean isExpired(Bolt12Offer offer) {
         return offer.isExpired(now());
+    }
+
+    /** Refuses an offer that has expired, or is for another network. */
+    public Bolt12Offer decodeUsable(String pasted) {
+        Bolt12Offer offer = decode(pasted);
+        try {
+            offer.checkUsable(chain, now());
+            return offer;
+        } catch (MalformedMessage unusable) {
+            throw Refusals.invalid(unusable.getMessage());
+        }
     }
 
     /** Also one that has expired, or is for another network. */

@@ -206,6 +206,17 @@ public final class MissionControl {
         return result(history).probability(amountMsat, clock.millis());
     }
 
+    /** That a whole route succeeds, by what was read last. Our own channel counts as proven: we know its balance. */
+    public double probability(List<RouteHop> route) {
+        Map<NodePair, Row> rows = learned.rows();
+        double probability = PairResult.PROVEN;
+        for (int i = 1; i < route.size(); i++) {
+            Row row = rows.get(new NodePair(route.get(i - 1).nodeId(), route.get(i).nodeId()));
+            probability *= row == null ? PairResult.UNTRIED : probability(row, route.get(i).amountMsat());
+        }
+        return probability;
+    }
+
     /**
      * Adds what somebody else has learned. The rows' numbers do not matter.
      *

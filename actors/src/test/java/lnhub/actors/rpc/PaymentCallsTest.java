@@ -198,7 +198,8 @@ class PaymentCallsTest extends HubFixture {
     private static String offerInvoice(NodeFacts node, Features features) throws MalformedMessage {
         long now = node.clock().instant().getEpochSecond();
         Bolt12Offer offer = Bolt12Offer.decode(Bolt12Offer.write(TestStates.HASH, node.chainHash(), ISSUER.publicKey(),
-                List.of(), Optional.of(5_001L), "tea", Optional.empty(), Optional.empty()));
+                List.of(), new Bolt12Offer.Terms(Optional.of(5_001L), "tea", Optional.empty(), Optional.empty(),
+                        Optional.empty())));
         InvoiceRequest request = InvoiceRequest.of(offer, new InvoiceRequest.Wanted(Optional.empty(), Optional.empty(),
                 Optional.empty()), node.chainHash(), ISSUER, now);
         PaymentPath path = new PaymentPath(BlindedPath.of(RouteBlinding.create(ISSUER, List.of(ISSUER.publicKey()),

@@ -1,11 +1,17 @@
 package lnhub.ops.command;
 
+import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import lnhub.ops.hubrpc.AddOfferRequest;
 import lnhub.ops.hubrpc.DecodeOfferRequest;
 import lnhub.ops.hubrpc.DisableOfferRequest;
 import lnhub.ops.hubrpc.FetchInvoiceRequest;
 import lnhub.ops.hubrpc.FetchInvoiceResponse;
 import lnhub.ops.hubrpc.ListOffersRequest;
+import lnhub.ops.invoicesrpc.CreateOfferRequest;
+import lnhub.ops.invoicesrpc.EnableOfferRequest;
 import lnhub.ops.routerrpc.SendPaymentRequest;
 import lnhub.protocol.invoice.Invoice;
 import picocli.CommandLine.Command;
@@ -60,6 +66,40 @@ final class OfferVerbs {
         }
     }
 
+    @Command(name = "createoffer", description = "Make an offer with lncli's flags.")
+    static final class CreateOffer extends Verb {
+        @Option(names = "--description", description = "what it is for", converter = Arguments.Verbatim.class)
+        private String description = "";
+        @Option(names = "--amt_msat", paramLabel = "MSAT", description = "for each item; default: the payer chooses")
+        private long amountMsat;
+        @Option(names = "--expiry", paramLabel = "DURATION", description = "from now, such as 1h30m; default: never")
+        private String expiry;
+        @Option(names = "--absolute_expiry", paramLabel = "SECONDS", description = "the same since 1970")
+        private long absoluteExpiry;
+        @Option(names = "--quantity_max", description = "items in one invoice; 0: any number")
+        private Long quantityMax;
+        @Option(names = "--public_node_id", description = "required: the offer names the node's id")
+        private boolean publicNodeId;
+
+        @Override
+        int ask(NodeClient node) {
+            var request = CreateOfferRequest.newBuilder().setDescription(description).setAmountMsat(amountMsat)
+                    .setAbsoluteExpiry(expiry == null ? absoluteExpiry : expiresAt()).setPublicNodeId(publicNodeId);
+            Optional.ofNullable(quantityMax).ifPresent(request::setQuantityMax);
+            return print(node.invoices().createOffer(request.build()));
+        }
+
+        private long expiresAt() {
+            if (absoluteExpiry != 0) {
+                throw wrong("either --expiry or --absolute_expiry can be given, and not both");
+            }
+            if (!expiry.matches("(?=.)(\\d{1,9}h)?(\\d{1,9}m)?(\\d{1,9}s)?")) {
+                throw wrong("--expiry must be a duration such as 90s or 1h30m, got " + expiry);
+            }
+            return Instant.now().plus(Duration.parse("PT" + expiry)).getEpochSecond();
+        }
+    }
+
     @Command(name = "listoffers", description = "List the node's BOLT 12 offers, the oldest first.")
     static final class ListOffers extends Verb {
         @Option(names = "--index_offset", description = "last_index_offset of the page before")
@@ -74,7 +114,7 @@ final class OfferVerbs {
         }
     }
 
-    @Command(name = "disableoffer", description = "End an offer for good: no invoice is given for it any more.")
+    @Command(name = "disableoffer", description = "Disable an offer: it gets no invoices and no payments.")
     static final class DisableOffer extends Verb {
         @Parameters(paramLabel = "OFFER", description = "its offer_id, or its text")
         private String offer;
@@ -82,6 +122,21 @@ final class OfferVerbs {
         @Override
         int ask(NodeClient node) {
             return print(node.offers().disableOffer(DisableOfferRequest.newBuilder().setOffer(offer).build()));
+        }
+    }
+
+    @Command(name = "enableoffer", description = "Enable a disabled offer.")
+    static final class EnableOffer extends Verb {
+        @Parameters(paramLabel = "OFFER_HASH", description = "its offer_id")
+        private String hash;
+
+        @Override
+        int ask(NodeClient node) {
+            if (!hash.matches("[0-9a-fA-F]{64}")) {
+                throw wrong("OFFER_HASH must be 64 hexadecimal digits, as listoffers shows the offer_id");
+            }
+            return print(node.invoices().enableOffer(
+                    EnableOfferRequest.newBuilder().setOfferHash(ByteString.fromHex(hash)).build()));
         }
     }
 

@@ -28,6 +28,7 @@ public final class Verbs {
                 new HoldInvoiceVerbs.CancelInvoice(),
                 new PaymentVerbs.LookupInvoice(), new PaymentVerbs.DecodePayReq(), new PaymentVerbs.PayInvoice(),
                 new OfferVerbs.AddOffer(), new OfferVerbs.ListOffers(), new OfferVerbs.DisableOffer(),
+                new OfferVerbs.CreateOffer(), new OfferVerbs.EnableOffer(),
                 new OfferVerbs.DecodeOffer(), new OfferVerbs.PayOffer(),
                 new PaymentVerbs.SendPayment(), new PaymentVerbs.TrackPayment(), new RoutingVerbs.QueryRoutes(),
                 new RouteVerbs.BuildRoute(), new RouteVerbs.SendToRoute(), new RouteVerbs.EstimateRouteFee(),

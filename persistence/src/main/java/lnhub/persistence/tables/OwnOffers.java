@@ -32,9 +32,9 @@ public final class OwnOffers {
                 Sql.insertIfAbsent(connection, TABLE, id.unsafeArray(), nowMs, text, false));
     }
 
-    public void disable(Bytes32 id) throws SQLException {
-        Sql.transaction(dataSource, connection ->
-                Sql.update(connection, "UPDATE own_offer SET disabled = TRUE WHERE offer_id = ?", id.unsafeArray()));
+    public void setDisabled(Bytes32 id, boolean disabled) throws SQLException {
+        Sql.transaction(dataSource, connection -> Sql.update(connection,
+                "UPDATE own_offer SET disabled = ? WHERE offer_id = ?", disabled, id.unsafeArray()));
     }
 
     public Optional<Row> find(Bytes32 id) throws SQLException {

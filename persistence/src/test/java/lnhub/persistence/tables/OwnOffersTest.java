@@ -32,7 +32,7 @@ class OwnOffersTest {
                 assertThat(offers.isDisabled(start)).as("unknown").isFalse();
                 offers.add(id, "lno1", 0);
                 assertThat(offers.isDisabled(start)).as("enabled").isFalse();
-                offers.disable(id);
+                offers.setDisabled(id, true);
                 assertThat(offers.isDisabled(start)).isTrue();
             }
         }

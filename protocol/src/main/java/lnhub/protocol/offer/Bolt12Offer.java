@@ -82,15 +82,20 @@ public record Bolt12Offer(TlvStream records, List<Bytes32> chains, Optional<Stri
                 "it has neither offer_issuer_id nor offer_paths: it may be cut off");
     }
 
+    /** What an issuer offers. The fields are as in {@link Bolt12Offer}; an empty amount lets the payer choose. */
+    public record Terms(Optional<Long> amountMsat, String description, Optional<String> issuer,
+            Optional<Long> expiresAt, Optional<Long> quantityMax) {
+    }
+
     /** The text of an offer that {@link #isSealedWith} the key, so that it need not be stored to be known again. */
-    public static String write(Bytes32 key, Bytes32 chain, PublicKey issuerId, List<BlindedPath> paths,
-            Optional<Long> amountMsat, String description, Optional<String> issuer, Optional<Long> expiresAt) {
+    public static String write(Bytes32 key, Bytes32 chain, PublicKey issuerId, List<BlindedPath> paths, Terms terms) {
         TlvBuilder records = new TlvBuilder()
                 .put(CHAINS, Optional.of(chain).filter(named -> !named.equals(Rules.BITCOIN)), WireWriter::bytes)
-                .put(AMOUNT, amountMsat, WireWriter::truncated)
-                .put(DESCRIPTION, Optional.of(description).filter(text -> amountMsat.isPresent() || !text.isEmpty()),
-                        Rules::text)
-                .put(ABSOLUTE_EXPIRY, expiresAt, WireWriter::truncated).put(ISSUER, issuer, Rules::text)
+                .put(AMOUNT, terms.amountMsat, WireWriter::truncated)
+                .put(DESCRIPTION, Optional.of(terms.description)
+                        .filter(text -> terms.amountMsat.isPresent() || !text.isEmpty()), Rules::text)
+                .put(ABSOLUTE_EXPIRY, terms.expiresAt, WireWriter::truncated).put(ISSUER, terms.issuer, Rules::text)
+                .put(QUANTITY_MAX, terms.quantityMax, WireWriter::truncated)
                 .put(PATHS, Optional.of(paths).filter(any -> !any.isEmpty()),
                         (out, all) -> all.forEach(path -> path.write(out)))
                 .put(ISSUER_ID, out -> out.bytes(issuerId));
@@ -113,12 +118,22 @@ public record Bolt12Offer(TlvStream records, List<Bytes32> chains, Optional<Stri
                 .slice(0, METADATA_SIZE);
     }
 
+    /** offer_features, as they are written. */
+    public Bytes features() {
+        return records.get(FEATURES).orElse(Bytes.EMPTY);
+    }
+
+    /** Without offer_chains, {@link #chains} is Bitcoin alone. */
+    public boolean namesChains() {
+        return records.get(CHAINS).isPresent();
+    }
+
     public boolean isExpired(long nowSeconds) {
         return expiresAt.filter(end -> nowSeconds > end).isPresent();
     }
 
     /** Why nothing can be bought with it on this chain now, if so. */
-    void checkUsable(Bytes32 chain, long nowSeconds) throws MalformedMessage {
+    public void checkUsable(Bytes32 chain, long nowSeconds) throws MalformedMessage {
         Rules.require(chains.contains(chain), "the offer is for another network");
         if (isExpired(nowSeconds)) {
             throw Rules.broken("the offer expired at " + Instant.ofEpochSecond(expiresAt.orElseThrow()));

@@ -41,8 +41,8 @@ class InvoiceExchangeTest {
             List.of(ISSUER.publicKey()), List.of(Bytes.EMPTY))), new PaymentPath.Terms(1, 2, 80, 3, 9_000));
 
     private static String text() {
-        return Bolt12Offer.write(SEAL, Rules.BITCOIN, ISSUER.publicKey(), List.of(PATH.path()), Optional.of(5_000L),
-                "tea \u00e4", Optional.empty(), Optional.of(NOW));
+        return Bolt12Offer.write(SEAL, Rules.BITCOIN, ISSUER.publicKey(), List.of(PATH.path()), new Bolt12Offer.Terms(
+                Optional.of(5_000L), "tea \u00e4", Optional.empty(), Optional.of(NOW), Optional.empty()));
     }
 
     private static InvoiceRequest request() throws MalformedMessage {

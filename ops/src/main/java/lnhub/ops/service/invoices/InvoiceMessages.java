@@ -2,7 +2,6 @@ package lnhub.ops.service.invoices;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import lnhub.actors.invoice.InvoiceStatus;
@@ -26,12 +25,13 @@ import lnhub.ops.lnrpc.ListInvoiceResponse;
 import lnhub.ops.lnrpc.PayReq;
 import lnhub.ops.lnrpc.RouteHint;
 import lnhub.ops.service.router.RouteMessages;
+import lnhub.protocol.blinding.BlindedPath.Introduction;
 import lnhub.protocol.blinding.PaymentPath;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.invoice.FallbackAddress;
 import lnhub.protocol.invoice.RoutingHint;
-import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.WireWriter;
 
 /** Invoices in lnd's messages. */
 final class InvoiceMessages {
@@ -143,23 +143,30 @@ final class InvoiceMessages {
                 .setFallbackAddr(InvoiceCalls.fallbackAddress(invoice))
                 .setCltvExpiry(Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE))
                 .addAllRouteHints(routeHints(invoice))
-                .addAllBlindedPaths(invoice.blindedPaths().stream().map(InvoiceMessages::blindedPath).toList())
+                .addAllBlindedPaths(invoice.blindedPaths().stream().map(InvoiceMessages::paymentPath).toList())
                 .setPaymentAddr(invoice.blindedPaths().isEmpty() ? Messages.bytes(invoice.paymentSecret())
                         : ByteString.EMPTY)
                 .putAllFeatures(Messages.features(invoice.features())).build();
     }
 
-    /** A BOLT 11 invoice names the first node of a path by its id, never by a channel. */
-    private static BlindedPaymentPath blindedPath(PaymentPath path) {
-        RouteBlinding.BlindedRoute route = path.path().resolve(_ -> Optional.empty()).orElseThrow();
-        PaymentPath.Terms terms = path.terms();
-        BlindedPath.Builder blinded = BlindedPath.newBuilder()
-                .setIntroductionNode(ByteString.copyFrom(route.firstNodeId().toArray()))
-                .setBlindingPoint(ByteString.copyFrom(route.firstPathKey().toArray()));
-        route.hops().forEach(hop -> blinded.addBlindedHops(BlindedHop.newBuilder()
-                .setBlindedNode(ByteString.copyFrom(hop.blindedNodeId().toArray()))
+    /** A first node that is named by its channel stays so, as in lnd: a direction byte, then the short channel id. */
+    static BlindedPath blindedPath(lnhub.protocol.blinding.BlindedPath path) {
+        BlindedPath.Builder blinded = BlindedPath.newBuilder().setBlindingPoint(Messages.bytes(path.firstPathKey()))
+                .setIntroductionNode(switch (path.introduction()) {
+                    case Introduction.Node first -> Messages.bytes(first.nodeId());
+                    case Introduction.ChannelEnd first -> Messages.bytes(
+                            new WireWriter(1 + Long.BYTES).u8(first.end()).shortChannelId(first.channel()).toBytes());
+                });
+        path.hops().forEach(hop -> blinded.addBlindedHops(BlindedHop.newBuilder()
+                .setBlindedNode(Messages.bytes(hop.blindedNodeId()))
                 .setEncryptedData(Messages.bytes(hop.encryptedRecipientData()))));
-        return BlindedPaymentPath.newBuilder().setBlindedPath(blinded).setBaseFeeMsat(terms.feeBaseMsat())
+        return blinded.build();
+    }
+
+    private static BlindedPaymentPath paymentPath(PaymentPath path) {
+        PaymentPath.Terms terms = path.terms();
+        return BlindedPaymentPath.newBuilder().setBlindedPath(blindedPath(path.path()))
+                .setBaseFeeMsat(terms.feeBaseMsat())
                 .setProportionalFeeRate((int) terms.feeProportionalMillionths())
                 .setTotalCltvDelta(terms.cltvExpiryDelta()).setHtlcMinMsat(terms.htlcMinimumMsat())
                 .setHtlcMaxMsat(terms.htlcMaximumMsat()).build();

@@ -1,35 +1,29 @@
 package lnhub.ops.service.invoices;
 
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.offer.Offers;
+import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
-import lnhub.ops.hubrpc.AddOfferRequest;
-import lnhub.ops.hubrpc.AddOfferResponse;
-import lnhub.ops.hubrpc.DecodeOfferRequest;
-import lnhub.ops.hubrpc.DecodeOfferResponse;
-import lnhub.ops.hubrpc.DisableOfferRequest;
-import lnhub.ops.hubrpc.FetchInvoiceRequest;
-import lnhub.ops.hubrpc.FetchInvoiceResponse;
-import lnhub.ops.hubrpc.ListOffersRequest;
-import lnhub.ops.hubrpc.ListOffersResponse;
-import lnhub.ops.hubrpc.OfferPath;
-import lnhub.ops.hubrpc.OffersGrpc;
-import lnhub.ops.hubrpc.OwnOffer;
-import lnhub.persistence.tables.OwnOffers;
-import lnhub.protocol.blinding.BlindedPath;
-import lnhub.protocol.crypto.PublicKey;
+import lnhub.ops.invoicesrpc.CreateOfferRequest;
+import lnhub.ops.invoicesrpc.CreateOfferResponse;
+import lnhub.ops.invoicesrpc.DecodeOfferRequest;
+import lnhub.ops.invoicesrpc.DecodeOfferResponse;
+import lnhub.ops.invoicesrpc.DisableOfferRequest;
+import lnhub.ops.invoicesrpc.DisableOfferResponse;
+import lnhub.ops.invoicesrpc.EnableOfferRequest;
+import lnhub.ops.invoicesrpc.EnableOfferResponse;
+import lnhub.ops.invoicesrpc.InvoicesGrpc;
+import lnhub.ops.invoicesrpc.ListOffersRequest;
+import lnhub.ops.invoicesrpc.ListOffersResponse;
+import lnhub.ops.invoicesrpc.Offer;
 import lnhub.protocol.offer.Bolt12Offer;
-import lnhub.protocol.offer.InvoiceRequest;
-import lnhub.protocol.units.Bytes32;
 
-/** BOLT 12 offers. */
+/** lnd's RPCs for BOLT 12 offers. */
 public final class OfferService implements RpcService {
-    private static final long USUAL_TIMEOUT_SECONDS = 30;
-    private static final int USUAL_OFFERS = 1_000;
+    private static final int DEFAULT_PAGE = 100;
 
     private final Offers offers;
 
@@ -39,71 +33,65 @@ public final class OfferService implements RpcService {
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.unary(OffersGrpc.getAddOfferMethod(), this::addOffer);
-        rpcs.unary(OffersGrpc.getListOffersMethod(), this::listOffers);
-        rpcs.unary(OffersGrpc.getDisableOfferMethod(), this::disableOffer);
-        rpcs.immediate(OffersGrpc.getDecodeOfferMethod(), this::decodeOffer);
-        rpcs.unary(OffersGrpc.getFetchInvoiceMethod(), this::fetchInvoice);
+        rpcs.unary(InvoicesGrpc.getCreateOfferMethod(), this::createOffer);
+        rpcs.immediate(InvoicesGrpc.getDecodeOfferMethod(), this::decodeOffer);
+        rpcs.unary(InvoicesGrpc.getListOffersMethod(), this::listOffers);
+        rpcs.unary(InvoicesGrpc.getDisableOfferMethod(), this::disableOffer);
+        rpcs.unary(InvoicesGrpc.getEnableOfferMethod(), this::enableOffer);
     }
 
-    private CompletionStage<AddOfferResponse> addOffer(AddOfferRequest request) {
-        return offers.add(new Offers.NewOffer(given(request.getAmountMsat()), request.getDescription(),
-                Requests.optional(request.getIssuer()), given(request.getExpiry()))).thenApply(offer ->
-                        AddOfferResponse.newBuilder().setOffer(offer.text()).setOfferId(offer.id().toHex()).build());
-    }
-
-    private CompletionStage<ListOffersResponse> listOffers(ListOffersRequest request) {
-        return offers.list(request.getIndexOffset(), request.getMaxOffers() == 0 ? USUAL_OFFERS
-                : request.getMaxOffers()).thenApply(page -> ListOffersResponse.newBuilder()
-                        .addAllOffers(page.stream().map(this::own).toList())
-                        .setLastIndexOffset(page.isEmpty() ? 0 : page.getLast().number()).build());
-    }
-
-    private CompletionStage<OwnOffer> disableOffer(DisableOfferRequest request) {
-        return offers.disable(request.getOffer()).thenApply(this::own);
+    private CompletionStage<CreateOfferResponse> createOffer(CreateOfferRequest request) {
+        Requests.refuse(request, "blinded_path_config");
+        // By default lnd promises that payers do not learn the node id. Our offers and their invoices name it.
+        if (!request.getPublicNodeId()) {
+            throw Requests.invalid("public_node_id must be set: this node cannot hide its id in an offer");
+        }
+        if (request.getAmountMsat() != 0 && request.getDescription().isEmpty()) {
+            throw Requests.invalid("an offer with an amount requires a description");
+        }
+        return offers.add(new Bolt12Offer.Terms(Optional.of(request.getAmountMsat()).filter(msat -> msat != 0),
+                request.getDescription(), Optional.empty(),
+                Optional.of(request.getAbsoluteExpiry()).filter(time -> time != 0).map(offers::expiryAt),
+                Optional.of(request.getQuantityMax()).filter(_ -> request.hasQuantityMax())))
+                .thenApply(offer -> CreateOfferResponse.newBuilder().setOffer(offer.text())
+                        .setOfferHash(Messages.bytes(offer.id())).build());
     }
 
     private DecodeOfferResponse decodeOffer(DecodeOfferRequest request) {
-        return decoded(request.getOffer());
-    }
-
-    private CompletionStage<FetchInvoiceResponse> fetchInvoice(FetchInvoiceRequest request) {
-        InvoiceRequest.Wanted wanted = new InvoiceRequest.Wanted(given(request.getAmountMsat()),
-                given(request.getQuantity()), Requests.optional(request.getPayerNote()));
-        return offers.fetchInvoice(request.getOffer(), wanted,
-                Duration.ofSeconds(given(request.getTimeoutSeconds()).orElse(USUAL_TIMEOUT_SECONDS)))
-                .thenApply(invoice -> FetchInvoiceResponse.newBuilder().setInvoice(invoice.text())
-                        .setPaymentHash(invoice.paymentHash().toHex()).setAmountMsat(invoice.amountMsat()).build());
-    }
-
-    private OwnOffer own(OwnOffers.Row offer) {
-        return OwnOffer.newBuilder().setOfferId(offer.id().toHex()).setOffer(offer.text())
-                .setCreationDate(offer.createdMs() / 1000).setDisabled(offer.disabled())
-                .setDecoded(decoded(offer.text())).build();
-    }
-
-    private static Optional<Long> given(long number) {
-        return number == 0 ? Optional.empty() : Optional.of(number);
-    }
-
-    private DecodeOfferResponse decoded(String text) {
-        Bolt12Offer offer = offers.decode(text);
-        long amount = offer.amount().orElse(0L);
-        return DecodeOfferResponse.newBuilder().addAllChains(offer.chains().stream().map(Bytes32::toHex).toList())
-                .setAmountMsat(offer.currency().isEmpty() ? amount : 0).setCurrency(offer.currency().orElse(""))
-                .setCurrencyAmount(offer.currency().isEmpty() ? 0 : amount)
+        Bolt12Offer offer = offers.decodeUsable(request.getOffer());
+        var response = DecodeOfferResponse.newBuilder().setOfferHash(Messages.bytes(offer.id()))
                 .setDescription(offer.description().orElse("")).setIssuer(offer.issuer().orElse(""))
-                .setIssuerId(offer.issuerId().map(PublicKey::toHex).orElse(""))
-                .setAbsoluteExpiry(offer.expiresAt().orElse(0L)).setExpired(offers.isExpired(offer))
-                .setHasQuantity(offer.quantityMax().isPresent()).setQuantityMax(offer.quantityMax().orElse(0L))
-                .addAllPaths(offer.paths().stream().map(OfferService::path).toList())
-                .setOwn(offers.isOwn(offer)).build();
+                .setCurrency(offer.currency().orElse("")).setFeatures(Messages.bytes(offer.features()))
+                .addAllOfferPaths(offer.paths().stream().map(InvoiceMessages::blindedPath).toList());
+        offer.amount().ifPresent(response::setAmount);
+        offer.expiresAt().ifPresent(response::setAbsoluteExpiry);
+        offer.quantityMax().ifPresent(response::setQuantityMax);
+        offer.issuerId().map(Messages::bytes).ifPresent(response::setOfferIssuerId);
+        if (offer.namesChains()) {
+            offer.chains().forEach(chain -> response.addChains(chain.toHex()));
+        }
+        return response.build();
     }
 
-    private static OfferPath path(BlindedPath path) {
-        return OfferPath.newBuilder().setNumHops(path.hops().size()).setIntroductionNode(switch (path.introduction()) {
-            case BlindedPath.Introduction.Node first -> first.nodeId().toHex();
-            case BlindedPath.Introduction.ChannelEnd first -> first.channel() + "/" + first.end();
-        }).build();
+    /** Who asks for more than a page gets a page, and goes on from its last index. */
+    private CompletionStage<ListOffersResponse> listOffers(ListOffersRequest request) {
+        int wanted = request.getNumMaxOffers() == 0 ? DEFAULT_PAGE : request.getNumMaxOffers();
+        return offers.list(request.getIndexOffset(), Math.min(wanted, Offers.MAX_PAGE)).thenApply(page -> {
+            var response = ListOffersResponse.newBuilder();
+            page.forEach(row -> response.setLastIndexOffset(row.number()).addOffers(Offer.newBuilder()
+                    .setIndex(row.number()).setOffer(row.text()).setOfferHash(Messages.bytes(row.id()))
+                    .setDisabled(row.disabled()).setCreationDate(row.createdMs() / 1000)));
+            return response.build();
+        });
+    }
+
+    private CompletionStage<DisableOfferResponse> disableOffer(DisableOfferRequest request) {
+        return offers.setDisabled(Requests.bytes32("offer_hash", request.getOfferHash()), true)
+                .thenApply(_ -> DisableOfferResponse.getDefaultInstance());
+    }
+
+    private CompletionStage<EnableOfferResponse> enableOffer(EnableOfferRequest request) {
+        return offers.setDisabled(Requests.bytes32("offer_hash", request.getOfferHash()), false)
+                .thenApply(_ -> EnableOfferResponse.getDefaultInstance());
     }
 }

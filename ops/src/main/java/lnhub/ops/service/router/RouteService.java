@@ -3,6 +3,7 @@ package lnhub.ops.service.router;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import lnhub.actors.payment.MissionControl;
 import lnhub.actors.rpc.InvoiceCalls;
 import lnhub.actors.rpc.RouteQueries;
 import lnhub.actors.rpc.RouteQueries.Query;
@@ -31,10 +32,12 @@ public final class RouteService implements RpcService {
 
     private final InvoiceCalls invoices;
     private final RouteQueries routes;
+    private final MissionControl missionControl;
 
-    public RouteService(InvoiceCalls invoices, RouteQueries routes) {
+    public RouteService(InvoiceCalls invoices, RouteQueries routes, MissionControl missionControl) {
         this.invoices = invoices;
         this.routes = routes;
+        this.missionControl = missionControl;
     }
 
     @Override
@@ -49,7 +52,9 @@ public final class RouteService implements RpcService {
         return routes.find(RouteMessages.query(request)).thenApply(htlcs -> {
             Route.Builder route = RouteMessages.route(htlcs, routes::capacitySat);
             RouteMessages.lastHop(route).putAllCustomRecords(request.getDestCustomRecordsMap());
-            return QueryRoutesResponse.newBuilder().addRoutes(route).build();
+            // Without mission control lnd takes every hop for certain.
+            return QueryRoutesResponse.newBuilder().addRoutes(route)
+                    .setSuccessProb(request.getUseMissionControl() ? missionControl.probability(htlcs) : 1).build();
         });
     }
 

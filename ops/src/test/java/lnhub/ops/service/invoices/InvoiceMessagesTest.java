@@ -18,7 +18,9 @@ import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.Features;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,6 +30,15 @@ class InvoiceMessagesTest {
     private static final PaymentPath PATH = new PaymentPath(BlindedPath.of(new RouteBlinding.BlindedRoute(PEER,
             TestStates.NODE, List.of(new RouteBlinding.BlindedHop(PEER, Bytes.fromHex("abcd"))))),
             new PaymentPath.Terms(1, 2, 3, 4, 5));
+
+    @Test
+    void aPathThatBeginsAtAChannelShowsItsDirectionAndId() {
+        BlindedPath path = new BlindedPath(new BlindedPath.Introduction.ChannelEnd(new ShortChannelId(42), 1), PEER,
+                PATH.path().hops());
+
+        assertThat(InvoiceMessages.blindedPath(path).getIntroductionNode())
+                .isEqualTo(ByteString.fromHex("01000000000000002a"));
+    }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
