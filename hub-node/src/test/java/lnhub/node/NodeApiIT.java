@@ -9,16 +9,23 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
 import io.grpc.CallOptions;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import lnhub.ops.api.UnknownMethods;
 import lnhub.ops.chainrpc.BlockEpoch;
 import lnhub.ops.chainrpc.ChainNotifierGrpc;
 import lnhub.ops.command.NodeClient;
@@ -194,6 +201,38 @@ class NodeApiIT {
 
     private List<Payment> pay(SendPaymentRequest.Builder request) {
         return untilEnd(alice.router().sendPaymentV2(request.build()));
+    }
+
+    @Test
+    @Order(0)
+    void everyRpcOfTheProtoFilesHasAMethod() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("../ops/src/main/protobuf"))) {
+            long declared = 0;
+            for (Path file : files.toList()) {
+                declared += Files.readAllLines(file).stream().filter(line -> line.startsWith("service ")).count();
+            }
+            assertThat(UnknownMethods.SERVICES).hasSize((int) declared);
+        }
+        assertThat(UnknownMethods.SERVICES.stream().flatMap(service -> service.getMethods().stream())
+                .filter(rpc -> !exists(rpc)).map(MethodDescriptor::getFullMethodName)).isEmpty();
+        assertThat(exists(LightningGrpc.getGetInfoMethod().toBuilder().setFullMethodName("lnrpc.Lightning/None")
+                .build())).isFalse();
+    }
+
+    /** A second macaroon makes the server refuse a call that exists before its method runs. */
+    private <Q, A> boolean exists(MethodDescriptor<Q, A> rpc) {
+        Metadata headers = new Metadata();
+        headers.put(Metadata.Key.of("macaroon", Metadata.ASCII_STRING_MARSHALLER), "00");
+        var channel = ClientInterceptors.intercept(alice.lightning().getChannel(),
+                MetadataUtils.newAttachHeadersInterceptor(headers));
+        Q request = ((PrototypeMarshaller<Q>) rpc.getRequestMarshaller()).getMessagePrototype();
+        try {
+            return ClientCalls.blockingServerStreamingCall(channel, rpc, CallOptions.DEFAULT, request).hasNext();
+        } catch (StatusRuntimeException refused) {
+            assertThat(refused.getStatus().getCode()).as(rpc.getFullMethodName())
+                    .isIn(Status.Code.UNAUTHENTICATED, Status.Code.UNIMPLEMENTED);
+            return refused.getStatus().getCode() == Status.Code.UNAUTHENTICATED;
+        }
     }
 
     /** charge-lnd, RTL and Zeus read from the version what they may ask for. */
