@@ -121,6 +121,10 @@ class UpgradeIT {
             }
 
             assertThat(hub.ask("closedchannels").at("/channels/0/close_type").asText()).isEqualTo("LOCAL_FORCE_CLOSE");
+            assertThat(hub.ask("closedchannels").at("/channels/0/resolutions"))
+                    .map(each -> each.path("resolution_type").asText() + " " + each.path("outcome").asText())
+                    .containsExactlyInAnyOrder("ANCHOR CLAIMED", "COMMIT CLAIMED", "OUTGOING_HTLC FIRST_STAGE",
+                            "OUTGOING_HTLC TIMEOUT");
             Await.until("its half of the channel, with the HTLC", () -> walletSat(hub) - beforeSat > 400_000);
             assertThat(hub.ask("walletbalance").path("locked_balance").asLong()).isZero();
             assertThat(alice.ask("listpayments --include_incomplete").path("payments"))

@@ -24,6 +24,7 @@ import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.forward.ChannelStateChanges;
 import lnhub.actors.messages.Entities;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.persistence.tables.BookChannels;
 import lnhub.persistence.tables.ChannelClosings;
 import lnhub.persistence.tables.ChannelDirectory;
@@ -87,6 +88,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     private final ClosingListeners closingListeners;
     private final Function<ChannelRef, ChannelPublicKeys> keys;
     private final Duration retry;
+    private final ClusterVersion clusterVersion;
     private final TimerScheduler<Message> timers;
     /** Ends whose last write has failed, and may have been done all the same. */
     private final Map<ChannelRef, ChannelClosings.Closing> untold = new HashMap<>();
@@ -101,10 +103,10 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
      */
     public static Behavior<Message> create(Tables tables, Chain chain, ChainView view,
             ClosingListeners closingListeners, Function<ChannelRef, ChannelPublicKeys> keys, Consumer<ChannelRef> wake,
-            Duration retry) {
+            Duration retry, ClusterVersion clusterVersion) {
         return Behaviors.<Message>supervise(Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             wakeOpen(tables.directory(), wake);
-            return new DirectoryLog(tables, chain, view, closingListeners, keys, retry, context, timers);
+            return new DirectoryLog(tables, chain, view, closingListeners, keys, retry, clusterVersion, context, timers);
         }))).onFailure(SupervisorStrategy.restartWithBackoff(retry, retry.multipliedBy(10), 0.2));
     }
 
@@ -119,8 +121,8 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
     }
 
     private DirectoryLog(Tables tables, Chain chain, ChainView view, ClosingListeners closingListeners,
-            Function<ChannelRef, ChannelPublicKeys> keys, Duration retry, ActorContext<Message> context,
-            TimerScheduler<Message> timers) {
+            Function<ChannelRef, ChannelPublicKeys> keys, Duration retry, ClusterVersion clusterVersion,
+            ActorContext<Message> context, TimerScheduler<Message> timers) {
         super(context);
         this.tables = tables;
         this.chain = chain;
@@ -128,6 +130,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
         this.closingListeners = closingListeners;
         this.keys = keys;
         this.retry = retry;
+        this.clusterVersion = clusterVersion;
         this.timers = timers;
     }
 
@@ -261,8 +264,10 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
                                 .map(ChannelClosings.Closing::settledSat))
                         .orElseGet(() -> ClosingTransactions.settledSat(transaction, closed.params().closeScript()))
                 : recoveredSat;
-        ended(change, closing(change, closed.params(), id, kind, transaction.txid(), spender.get().height(),
-                settledSat, true));
+        ChannelClosings.Closing closing = closing(change, closed.params(), id, kind, transaction.txid(),
+                spender.get().height(), settledSat, true);
+        ended(change, kind == CloseKind.COOPERATIVE ? closing : AnchorResolution.of(closed, spender.get(),
+                tables.transactions(), clusterVersion).map(closing::withAnchor).orElse(closing));
     }
 
     private long settledSat(ChannelRef ref, Live live, CloseKind kind) {

@@ -386,8 +386,8 @@ public final class NodeActors {
     private void startDirectoryLog(MissingChannels missing) {
         Consumer<ChannelRef> wake = ref -> entities.channel(ref).tell(new ChannelCommand.Tick());
         ActorRef<DirectoryLog.Message> log = system.systemActorOf(DirectoryLog.create(tables, outside.chain(),
-                outside.view(), closingListeners, this::signer, wake, DIRECTORY_RETRY), "directory-log",
-                ChannelLogs.DISTINCT);
+                outside.view(), closingListeners, this::signer, wake, DIRECTORY_RETRY,
+                AkkaKryoSerializer.registry(system).clusterVersion()), "directory-log", ChannelLogs.DISTINCT);
         directory.stateChanges().listen(change -> log.tell(new DirectoryLog.StateChanged(change)));
         Duration pause = settings.tick().multipliedBy(TICKS_UNTIL_MISSED);
         missing.wake(wake, pause);

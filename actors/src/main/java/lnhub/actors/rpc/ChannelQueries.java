@@ -21,6 +21,7 @@ import lnhub.actors.news.ChannelNews;
 import lnhub.actors.rpc.PendingChannel.Stage;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.AwakeChannels;
+import lnhub.actors.services.NodeFacts;
 import lnhub.actors.services.Refusals;
 import lnhub.persistence.tables.ChannelClosings;
 import lnhub.protocol.channel.AwaitingReady;
@@ -67,8 +68,8 @@ public final class ChannelQueries {
         return services.chain().view().height();
     }
 
-    public Bytes32 chainHash() {
-        return services.facts().chainHash();
+    public NodeFacts facts() {
+        return services.facts();
     }
 
     public CompletionStage<LiveChannels> live() {

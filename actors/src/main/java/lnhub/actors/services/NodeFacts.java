@@ -2,12 +2,16 @@ package lnhub.actors.services;
 
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
 import org.bitcoinj.base.BitcoinNetwork;
+import org.bitcoinj.script.Script;
+import org.bitcoinj.script.ScriptException;
 
 /**
  * What does not change about a node while it runs.
@@ -22,6 +26,15 @@ public record NodeFacts(PublicKey nodeId, String version, InvoiceNetwork network
 
     public NodeFacts {
         uris = List.copyOf(uris);
+    }
+
+    /** Empty for a script that has no address. */
+    public Optional<String> address(Bytes script) {
+        try {
+            return Optional.of(Script.parse(script.toArray()).getToAddress(bitcoin(network)).toString());
+        } catch (ScriptException | IllegalArgumentException none) {
+            return Optional.empty();
+        }
     }
 
     public static BitcoinNetwork bitcoin(InvoiceNetwork network) {

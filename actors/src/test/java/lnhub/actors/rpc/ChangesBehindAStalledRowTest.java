@@ -12,6 +12,7 @@ import lnhub.actors.cluster.TestMember;
 import lnhub.actors.directory.AllMembers;
 import lnhub.actors.directory.DirectoryLog;
 import lnhub.actors.directory.Tables;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.persistence.tables.PlantedFaults;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
@@ -41,7 +42,7 @@ class ChangesBehindAStalledRowTest {
         });
         ActorRef<DirectoryLog.Message> log = hub.kit.spawn(DirectoryLog.create(
                 Tables.of(faults.dataSource(), Runnable::run), hub.chain, hub.view, hub.closingListeners,
-                TestStates::signer, ref -> { }, Duration.ofMillis(20)), DistinctMailbox.PROPS);
+                TestStates::signer, ref -> { }, Duration.ofMillis(20), ClusterVersion.latest()), DistinctMailbox.PROPS);
         hub.channels.stateChanges().listen(change -> log.tell(new DirectoryLog.StateChanged(change)));
 
         ChannelState unfunded = hub.show(1, TestStates.accepted(1));

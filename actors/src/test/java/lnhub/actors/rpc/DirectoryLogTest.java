@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import lnhub.actors.directory.CloseKind;
 import lnhub.actors.directory.ClosingTransactions;
 import lnhub.actors.directory.DirectoryLog;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.persistence.tables.ChannelClosings;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.ChannelState;
@@ -282,7 +283,7 @@ class DirectoryLogTest {
             ChannelState opening = hub.show(1, TestStates.awaitingSignature(1));
             ActorRef<DirectoryLog.Message> log = hub.kit.spawn(DirectoryLog.create(
                     UnansweredCommit.tables(hub.database, which), hub.chain, hub.view, hub.closingListeners,
-                    TestStates::signer, hub.woken.ref()::tell, Duration.ofMillis(20)));
+                    TestStates::signer, hub.woken.ref()::tell, Duration.ofMillis(20), ClusterVersion.latest()));
             hub.channels.stateChanges().listen(change -> log.tell(new DirectoryLog.StateChanged(change)));
             ChannelState ended = hub.show(1, opening.apply(new Event.FundingAbandoned("no")));
             assertKind(closingListeners, CloseKind.FUNDING_CANCELED, 0);

@@ -58,6 +58,7 @@ import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
 import lnhub.actors.services.OwnAnnouncement;
 import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.persistence.tables.Schema;
@@ -187,8 +188,8 @@ public final class TestHub implements AutoCloseable {
 
     public ActorRef<DirectoryLog.Message> startLog() {
         ActorRef<DirectoryLog.Message> log = kit.system().systemActorOf(DirectoryLog.create(tables, chain, view,
-                closingListeners, TestStates::signer, woken.ref()::tell, Duration.ofMillis(20)), "directory-log",
-                Props.empty());
+                closingListeners, TestStates::signer, woken.ref()::tell, Duration.ofMillis(20),
+                ClusterVersion.latest()), "directory-log", Props.empty());
         channels.stateChanges().listen(change -> log.tell(new DirectoryLog.StateChanged(change)));
         return log;
     }

@@ -28,6 +28,7 @@ import lnhub.actors.directory.Tables;
 import lnhub.actors.forward.ChannelStateChanges;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.persistence.journal.JournalConfig;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.persistence.tables.Schema;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.commitment.ChannelParams;
@@ -111,7 +112,7 @@ class RetriesInAnOutageTest {
     @ValueSource(strings = {AWAY, DISK_FULL})
     void aChannelThatIsToBeWrittenDown(String state) throws InterruptedException {
         ActorRef<DirectoryLog.Message> log = kit.spawn(DirectoryLog.create(Tables.of(failing(state), Runnable::run),
-                null, null, null, null, ref -> { }, SOON));
+                null, null, null, null, ref -> { }, SOON, ClusterVersion.latest()));
         ChannelParams fundee = new ChannelParams(null, null, null, null, false, false, null, null, null, 0,
                 false, null);
         log.tell(new DirectoryLog.StateChanged(new ChannelStateChanges.Change(new ChannelRef(Bytes32.ZEROES),

@@ -49,7 +49,7 @@ class CheckupTest {
     @CsvSource({"false, 1", "true, 0"})
     void aClaimThatWaitsForLowerFeesAsksForNoDeposit(boolean overBudget, int found) {
         PendingClaim claim = new PendingClaim(SampleNode.FUNDING, 6_000, 100, Optional.of(270), Optional.empty(),
-                overBudget);
+                overBudget, Optional.empty());
         PendingChannel closing = SampleNode.pending(Stage.FORCE_CLOSING, List.of(claim));
 
         assertThat(findings(true, member(State.UP, 0, 3), List.of(closing), RICH)).hasSize(found);

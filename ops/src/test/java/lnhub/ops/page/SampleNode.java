@@ -59,10 +59,10 @@ public final class SampleNode {
             new NodeMember("10.0.0.2:25520", NodeMember.State.UNREACHABLE, false, Optional.empty(), Optional.empty()));
     /** One is timelocked, one lacks a fee, and one is unconfirmed. */
     public static final List<PendingClaim> CLAIMS = List.of(
-            new PendingClaim(FUNDING, 5_000, 260, Optional.empty(), Optional.empty(), false),
-            new PendingClaim(FUNDING, 6_000, 100, Optional.of(270), Optional.empty(), false),
+            new PendingClaim(FUNDING, 5_000, 260, Optional.empty(), Optional.empty(), false, Optional.empty()),
+            new PendingClaim(FUNDING, 6_000, 100, Optional.of(270), Optional.empty(), false, Optional.empty()),
             new PendingClaim(FUNDING, 7_000, 200, Optional.of(280), Optional.of(new PublishedClaim(FUNDING.txid(),
-                    Bytes.EMPTY, List.of(FUNDING), List.of(), 900, 253, 199)), false));
+                    Bytes.EMPTY, List.of(FUNDING), List.of(), 900, 253, 199)), false, Optional.empty()));
     private static final List<Event> OPENING = TestStates.normalEvents(1);
     private static final ChannelParams PARAMS = ((Live) TestStates.normal(1, PEER)).funded().params();
     public static final List<PendingChannel> PENDING =

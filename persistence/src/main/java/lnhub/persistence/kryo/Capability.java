@@ -15,6 +15,8 @@ public enum Capability {
     INVOICE_RECEIPTS(3),
     /** Relaying a fulfillment_payload, and failures above 4,096 bytes. */
     LONG_OUTCOMES(3),
+    /** Storing the anchor among the resolutions of a closed channel. */
+    ANCHOR_RESOLUTIONS(3),
     ;
 
     private final int clusterVersion;

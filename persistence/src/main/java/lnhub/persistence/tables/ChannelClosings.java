@@ -4,6 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import lnhub.protocol.channel.enforcement.Resolution;
 import lnhub.protocol.crypto.PublicKey;
@@ -38,6 +39,13 @@ public final class ChannelClosings {
             Optional<ShortChannelId> shortChannelId, long capacitySat, boolean initiator, String kind, Bytes32 txid,
             int height, long settledSat, boolean ended, Optional<Boolean> localShutdownFirst,
             List<Resolution> resolutions) {
+
+        /** In place of an earlier one: a write is repeated if its answer is lost. */
+        public Closing withAnchor(Resolution anchor) {
+            return new Closing(entityId, revision, funding, peer, shortChannelId, capacitySat, initiator, kind, txid,
+                    height, settledSat, ended, localShutdownFirst, Stream.concat(Stream.of(anchor),
+                            resolutions.stream().filter(each -> each.type() != Resolution.Type.ANCHOR)).toList());
+        }
     }
 
     private final DataSource dataSource;

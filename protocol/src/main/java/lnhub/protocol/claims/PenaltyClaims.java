@@ -28,12 +28,15 @@ public final class PenaltyClaims {
      *        that anything here means that a record is missing, and the operator must be warned
      * @param htlcs the HTLC outputs, which the cheater's second stages may take first, with RIPEMD-160 of their payment
      *        hashes
+     * @param incoming those of them that the peer offered
      */
-    public record Found(List<Claim> claims, List<Integer> unexplained, Map<OutPoint, Bytes> htlcs) {
+    public record Found(List<Claim> claims, List<Integer> unexplained, Map<OutPoint, Bytes> htlcs,
+            Set<OutPoint> incoming) {
         public Found {
             claims = List.copyOf(claims);
             unexplained = List.copyOf(unexplained);
             htlcs = Map.copyOf(htlcs);
+            incoming = Set.copyOf(incoming);
         }
     }
 
@@ -73,6 +76,7 @@ public final class PenaltyClaims {
         Set<Bytes> explained = explained();
         List<Integer> unexplained = new ArrayList<>();
         Map<OutPoint, Bytes> hashes = new HashMap<>();
+        Set<OutPoint> incoming = new HashSet<>();
         for (int index = 0; index < commitment.outputs().size(); index++) {
             TransactionOutput output = commitment.outputs().get(index);
             HtlcScript htlc = htlcs.get(output.scriptPubkey());
@@ -81,12 +85,15 @@ public final class PenaltyClaims {
             } else if (htlc != null) {
                 claims.add(penalty(outputs, commitment.outPoint(index), output.amountSat(), htlc));
                 hashes.put(commitment.outPoint(index), htlc.hashOfPaymentHash());
+                if (htlc.offeredByPeer()) {
+                    incoming.add(commitment.outPoint(index));
+                }
             } else if (!explained.contains(output.scriptPubkey())) {
                 unexplained.add(index);
             }
         }
         claims.sort((a, b) -> Integer.compare(a.outPoint().index(), b.outPoint().index()));
-        return new Found(claims, unexplained, hashes);
+        return new Found(claims, unexplained, hashes, incoming);
     }
 
     private Map<Bytes, HtlcScript> htlcScripts(long number, List<RevokedHtlc> records) {

@@ -10,6 +10,7 @@ import lnhub.actors.rpc.ChannelQueries.LiveChannels;
 import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.PendingChannel;
 import lnhub.actors.rpc.PendingChannel.Stage;
+import lnhub.actors.services.NodeFacts;
 import lnhub.ops.api.Messages;
 import lnhub.ops.hubrpc.ChannelBalanceMsat;
 import lnhub.ops.lnrpc.Amount;
@@ -42,9 +43,9 @@ public final class ChannelMessages {
     }
 
     static ListChannelsResponse list(List<ChannelView> channels, Map<Bytes32, String> memos,
-            Map<ShortChannelId, String> peerAliases) {
+            Map<ShortChannelId, String> peerAliases, NodeFacts node) {
         var response = ListChannelsResponse.newBuilder();
-        channels.forEach(channel -> response.addChannels(channel(channel)
+        channels.forEach(channel -> response.addChannels(channel(channel, node)
                 .setMemo(memos.getOrDefault(openingTxid(channel.funded()), ""))
                 .setPeerAlias(channel.funded().routingId().map(peerAliases::get).orElse(""))));
         return response.build();
@@ -56,7 +57,7 @@ public final class ChannelMessages {
                 : funded.splices().former().getFirst().outPoint().txid();
     }
 
-    private static Channel.Builder channel(ChannelView channel) {
+    private static Channel.Builder channel(ChannelView channel, NodeFacts node) {
         Funded funded = channel.funded();
         ChannelParams params = funded.params();
         Balances balances = channel.balances();
@@ -83,6 +84,7 @@ public final class ChannelMessages {
                 .setCommitmentType(commitmentType(params.format()))
                 .setLifetime(channel.shown().seenFor().toSeconds())
                 .setUptime(channel.shown().connectedFor().toSeconds())
+                .setCloseAddress(params.local().upfrontShutdownScript().flatMap(node::address).orElse(""))
                 .setPushAmountSat(balances.pushedMsat() / 1000)
                 .setLocalConstraints(local).setRemoteConstraints(remote)
                 .addAllAliasScids(params.usesAlias() ? List.of(params.alias().value()) : List.of())
@@ -180,20 +182,20 @@ public final class ChannelMessages {
     }
 
     /** Empty for a candidate of a splice, for which lnd has no event. */
-    static Optional<ChannelEventUpdate> event(ChannelNews event, Bytes32 chainHash) {
+    static Optional<ChannelEventUpdate> event(ChannelNews event, NodeFacts node) {
         var message = ChannelEventUpdate.newBuilder();
         switch (event) {
             case ChannelNews.Pending(OutPoint funding) -> message.setType(UpdateType.PENDING_OPEN_CHANNEL)
                     .setPendingOpenChannel(PendingUpdate.newBuilder().setTxid(Messages.bytes(funding.txid()))
                             .setOutputIndex(funding.index()));
             case ChannelNews.Opened opened -> message.setType(UpdateType.OPEN_CHANNEL)
-                    .setOpenChannel(channel(ChannelView.of(opened.channel(), Map.of())));
+                    .setOpenChannel(channel(ChannelView.of(opened.channel(), Map.of()), node));
             case ChannelNews.Active now when now.active() -> message.setType(UpdateType.ACTIVE_CHANNEL)
                     .setActiveChannel(Messages.channelPoint(now.funding()));
             case ChannelNews.Active now -> message.setType(UpdateType.INACTIVE_CHANNEL)
                     .setInactiveChannel(Messages.channelPoint(now.funding()));
             case ChannelNews.Closed closed -> message.setType(UpdateType.CLOSED_CHANNEL).setClosedChannel(
-                    CloseMessages.summary(ClosingTransactions.confirmed(closed.channel()), chainHash));
+                    CloseMessages.summary(ClosingTransactions.confirmed(closed.channel()), node.chainHash()));
             case ChannelNews.Resolved over when over.funded() -> message.setType(UpdateType.FULLY_RESOLVED_CHANNEL)
                     .setFullyResolvedChannel(Messages.channelPoint(over.funding()));
             case ChannelNews.Resolved never -> message.setType(UpdateType.CHANNEL_FUNDING_TIMEOUT)

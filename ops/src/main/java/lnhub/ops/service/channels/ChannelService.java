@@ -88,7 +88,7 @@ public final class ChannelService implements RpcService {
         Predicate<ChannelView> wanted = filter(request);
         return channels.open().thenApply(all -> all.stream().filter(wanted).toList()).thenCompose(listed ->
                 memos(listed.stream().map(ChannelView::funded)).thenApply(memos -> ChannelMessages.list(listed, memos,
-                        request.getPeerAliasLookup() ? peerAliases(listed) : Map.of())));
+                        request.getPeerAliasLookup() ? peerAliases(listed) : Map.of(), channels.facts())));
     }
 
     private static Predicate<ChannelView> filter(ListChannelsRequest request) {
@@ -121,7 +121,7 @@ public final class ChannelService implements RpcService {
     }
 
     private CompletionStage<ClosedChannelsResponse> closedChannels(ClosedChannelsRequest request) {
-        return channels.closed().thenApply(closed -> CloseMessages.list(closed, request, channels.chainHash()));
+        return channels.closed().thenApply(all -> CloseMessages.list(all, request, channels.facts().chainHash()));
     }
 
     private CompletionStage<ChannelBalanceResponse> channelBalance(ChannelBalanceRequest request) {
@@ -141,7 +141,7 @@ public final class ChannelService implements RpcService {
 
     private void subscribeChannelEvents(ChannelEventSubscription request, StreamObserver<ChannelEventUpdate> caller) {
         streams.<ChannelNews, ChannelEventUpdate>open(caller, channels::events,
-                event -> ChannelMessages.event(event, channels.chainHash()));
+                event -> ChannelMessages.event(event, channels.facts()));
     }
 
     private void closeChannel(CloseChannelRequest request, StreamObserver<CloseStatusUpdate> caller) {

@@ -3,7 +3,6 @@ package lnhub.ops.service.channels;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.rpc.ChannelQueries;
 import lnhub.actors.rpc.PendingChannel;
-import lnhub.actors.rpc.PendingChannel.Stage;
 import lnhub.ops.api.Feerates;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.RpcService;
@@ -17,7 +16,10 @@ import lnhub.ops.walletrpc.PendingSweep;
 import lnhub.ops.walletrpc.PendingSweepsRequest;
 import lnhub.ops.walletrpc.PendingSweepsResponse;
 import lnhub.ops.walletrpc.WalletKitGrpc;
+import lnhub.ops.walletrpc.WitnessType;
 import lnhub.protocol.channel.enforcement.PendingClaim;
+import lnhub.protocol.channel.enforcement.Resolution;
+import lnhub.protocol.transactions.CommitmentFormat;
 
 /** The outputs that closed channels have still to sweep. */
 public final class SweepService implements RpcService {
@@ -36,16 +38,40 @@ public final class SweepService implements RpcService {
     }
 
     private CompletionStage<PendingSweepsResponse> pendingSweeps(PendingSweepsRequest request) {
-        return channels.pending().thenApply(pending -> PendingSweepsResponse.newBuilder()
-                .addAllPendingSweeps(pending.stream().filter(channel -> channel.stage() == Stage.FORCE_CLOSING)
-                        .flatMap(channel -> channel.claims().stream()).map(SweepService::sweep).toList()).build());
+        return channels.pending().thenApply(pending -> {
+            var response = PendingSweepsResponse.newBuilder();
+            pending.forEach(each -> each.claims().forEach(claim -> claim.sweep().ifPresent(sweep ->
+                    response.addPendingSweeps(sweep(claim, sweep, each.state().funded().params().format())))));
+            return response.build();
+        });
     }
 
-    private static PendingSweep sweep(PendingClaim claim) {
+    /** lnd's deadline is the last block that is in time, and ours the first that is too late. */
+    private static PendingSweep sweep(PendingClaim claim, PendingClaim.Sweep sweep, CommitmentFormat format) {
         return PendingSweep.newBuilder().setOutpoint(WalletMessages.outPoint(claim.outPoint()))
-                .setAmountSat((int) claim.amountSat())
+                .setWitnessType(witnessType(sweep, format)).setAmountSat((int) claim.amountSat())
                 .setSatPerVbyte(claim.published().map(tx -> (tx.feeratePerKw() * 4 + 999) / 1000).orElse(0L))
-                .setDeadlineHeight(claim.deadline().orElse(0)).setMaturityHeight(claim.fromHeight()).build();
+                .setBudget(sweep.budgetSat()).setDeadlineHeight(claim.deadline().map(late -> late - 1).orElse(0))
+                .setMaturityHeight(claim.fromHeight()).build();
+    }
+
+    /** lnd calls an HTLC of ours "offered", and one of the peer's "accepted". */
+    static WitnessType witnessType(PendingClaim.Sweep sweep, CommitmentFormat format) {
+        boolean balance = sweep.type() == Resolution.Type.COMMIT;
+        boolean offered = sweep.type() == Resolution.Type.OUTGOING_HTLC;
+        return switch (sweep.kind()) {
+            case DELAYED -> balance ? WitnessType.COMMITMENT_TIME_LOCK : offered
+                    ? WitnessType.HTLC_OFFERED_TIMEOUT_SECOND_LEVEL : WitnessType.HTLC_ACCEPTED_SUCCESS_SECOND_LEVEL;
+            case TO_REMOTE -> format.outputCsv() > 0 ? WitnessType.COMMITMENT_TO_REMOTE_CONFIRMED
+                    : WitnessType.COMMITMENT_NO_DELAY_TWEAKLESS;
+            case HTLC_TIMEOUT -> WitnessType.HTLC_OFFERED_TIMEOUT_SECOND_LEVEL_INPUT_CONFIRMED;
+            case HTLC_SUCCESS -> WitnessType.HTLC_ACCEPTED_SUCCESS_SECOND_LEVEL_INPUT_CONFIRMED;
+            case HTLC_EXPIRED -> WitnessType.HTLC_OFFERED_REMOTE_TIMEOUT;
+            case HTLC_PREIMAGE -> WitnessType.HTLC_ACCEPTED_REMOTE_SUCCESS;
+            case PENALTY_DELAYED -> balance ? WitnessType.COMMITMENT_REVOKE : WitnessType.HTLC_SECOND_LEVEL_REVOKE;
+            case PENALTY_HTLC -> offered ? WitnessType.HTLC_OFFERED_REVOKE : WitnessType.HTLC_ACCEPTED_REVOKE;
+            case ANCHOR -> WitnessType.COMMITMENT_ANCHOR;
+        };
     }
 
     private CompletionStage<PendingClaimsResponse> pendingClaims(PendingClaimsRequest request) {

@@ -54,6 +54,7 @@ public final class ChainClaims {
     private final Map<Long, List<OutPoint>> offered = new HashMap<>();
     /** By RIPEMD-160 of the payment hash, all that is known of them. */
     private final Map<Bytes, List<OutPoint>> revokedHtlcs = new HashMap<>();
+    private final Map<OutPoint, Resolution.Type> htlcTypes = new HashMap<>();
     private final List<OutPoint> forgottenHtlcs = new ArrayList<>();
     private final List<OutPoint> unexplained = new ArrayList<>();
 
@@ -145,6 +146,7 @@ public final class ChainClaims {
         claims.addAll(found.claims());
         found.htlcs().forEach((outPoint, hash) ->
                 revokedHtlcs.computeIfAbsent(hash, first -> new ArrayList<>()).add(outPoint));
+        found.htlcs().keySet().forEach(htlc -> htlcTypes.put(htlc, htlcType(!found.incoming().contains(htlc))));
         found.unexplained().forEach(index -> unexplained.add(transaction.outPoint(index)));
         created().forEach((outPoint, taken) -> penalty.secondStage(outPoint, output(taken), taken.height())
                 .ifPresent(claims::add));
@@ -173,6 +175,7 @@ public final class ChainClaims {
             OutPoint outPoint = new OutPoint(commitment.txid(), htlc.outputIndex());
             HtlcOutput output = new HtlcOutput(outPoint, htlc.htlc(), ours == htlc.htlc().offeredByHolder());
             htlcs.put(outPoint, output);
+            htlcTypes.put(outPoint, htlcType(output.offeredByUs()));
             if (output.offeredByUs()) {
                 offered.put(htlc.htlc().id(), List.of(outPoint));
             }
@@ -208,6 +211,17 @@ public final class ChainClaims {
         Commitments commitments = state.funded().commitments();
         return Optional.ofNullable(htlcs.get(claim.outPoint())).flatMap(output -> output.offeredByUs()
                 ? commitments.offered().get(output.htlc().id()) : commitments.received().get(output.htlc().id()));
+    }
+
+    /** What an output of the commitment, or of an HTLC transaction, stands for. A forgotten HTLC counts as balance. */
+    Resolution.Type type(OutPoint output) {
+        OutPoint inCommitment = output.txid().equals(transaction.txid()) ? output
+                : OnChainBalances.origin(output, state).orElse(output);
+        return htlcTypes.getOrDefault(inCommitment, Resolution.Type.COMMIT);
+    }
+
+    private static Resolution.Type htlcType(boolean offeredByUs) {
+        return offeredByUs ? Resolution.Type.OUTGOING_HTLC : Resolution.Type.INCOMING_HTLC;
     }
 
     /** The outputs whose spending says something about money of ours. */

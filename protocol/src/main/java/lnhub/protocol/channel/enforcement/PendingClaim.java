@@ -1,6 +1,7 @@
 package lnhub.protocol.channel.enforcement;
 
 import java.util.Optional;
+import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.transactions.OutPoint;
 
@@ -11,9 +12,14 @@ import lnhub.protocol.transactions.OutPoint;
  * @param deadline the first block that is too late, as the sweeper reckons; empty when waiting loses nothing
  * @param published the transaction for it that waits to be confirmed, if there is one
  * @param overBudget whether there is none because it would cost too much now, whatever the wallet has
+ * @param sweep empty for the funding output, while no commitment has confirmed
  */
 public record PendingClaim(OutPoint outPoint, long amountSat, int fromHeight, Optional<Integer> deadline,
-        Optional<PublishedClaim> published, boolean overBudget) {
+        Optional<PublishedClaim> published, boolean overBudget, Optional<Sweep> sweep) {
+
+    /** @param budgetSat the most that the sweep may cost; 0 where the peer's signature has fixed the fee */
+    public record Sweep(Claim.Kind kind, Resolution.Type type, long budgetSat) {
+    }
 
     /** What keeps an output from being ours. */
     public enum WaitsFor { MATURITY, FEE, CONFIRMATION, LOWER_FEES }

@@ -51,7 +51,9 @@ public final class PendingClaims {
             Optional<PublishedClaim> published = spending(claim.outPoint());
             return new PendingClaim(claim.outPoint(), claim.amountSat(), (int) claim.fromHeight(),
                     deadline(requests.deadline(claim)), published, published.isEmpty()
-                            && claim.isMature(context.blockHeight() + 1L) && !affordable.contains(claim.outPoint()));
+                            && claim.isMature(context.blockHeight() + 1L) && !affordable.contains(claim.outPoint()),
+                    Optional.of(new PendingClaim.Sweep(claim.kind(), claims.type(claim.outPoint()),
+                            requests.budgetSat(claim))));
         }).toList();
     }
 
@@ -79,7 +81,8 @@ public final class PendingClaims {
                 && (lacksChild || close.feeratePerKw() < context.feerates().mempoolMinimum()) && !affordsChild(close);
         Balances balances = Balances.of(state);
         long msat = balances.localMsat() + balances.htlcs().stream().mapToLong(Balances.InFlight::amountMsat).sum();
-        return Optional.of(new PendingClaim(funding, msat / 1000, 0, deadline, published, overBudget));
+        return Optional.of(new PendingClaim(funding, msat / 1000, 0, deadline, published, overBudget,
+                Optional.empty()));
     }
 
     private boolean affordsChild(PublishedClaim close) {

@@ -18,51 +18,45 @@ import lnhub.protocol.units.Bytes32;
  */
 public record Resolution(Type type, Outcome outcome, OutPoint outPoint, long amountSat, Optional<Bytes32> spentBy) {
 
-    /** {@code COMMIT} is our balance. */
-    public enum Type { COMMIT, INCOMING_HTLC, OUTGOING_HTLC }
+    /** {@code COMMIT} is our balance, or in a revoked commitment either side's. */
+    public enum Type { COMMIT, INCOMING_HTLC, OUTGOING_HTLC, ANCHOR }
 
     /**
      * An HTLC is {@code CLAIMED} with its preimage and has a {@code TIMEOUT} without, whichever side takes it. One that
-     * our HTLC transaction takes has a {@code FIRST_STAGE}, and a second resolution for that transaction's output.
+     * an HTLC transaction takes has a {@code FIRST_STAGE}, and a second resolution for that transaction's output. A
+     * penalty is {@code CLAIMED}.
      */
     public enum Outcome { CLAIMED, UNCLAIMED, FIRST_STAGE, TIMEOUT }
 
-    /**
-     * As if the channel ended now. Penalties have none, as in lnd; nor have anchors, which are not watched once their
-     * commitment is confirmed.
-     */
+    /** As if the channel ended now. Without the anchor, which a channel does not watch. */
     public static List<Resolution> of(OnChain state, ChannelPublicKeys keys) {
         return ChainClaims.of(state, keys).map(claims -> Stream.concat(
-                claims.htlcs().values().stream().map(htlc -> ofHtlc(htlc, state)),
-                claims.all().stream().flatMap(claim -> ofDelayed(claim, state, claims).stream())).toList())
-                .orElse(List.of());
+                claims.htlcs().values().stream().map(htlc -> ofHtlc(htlc, state, claims)),
+                claims.all().stream().filter(claim -> !claims.htlcs().containsKey(claim.outPoint()))
+                        .map(claim -> ofClaim(claim, state, claims))).toList()).orElse(List.of());
     }
 
-    private static Resolution ofHtlc(ChainClaims.HtlcOutput htlc, OnChain state) {
+    private static Resolution ofHtlc(ChainClaims.HtlcOutput htlc, OnChain state, ChainClaims claims) {
         Optional<ChainFacts.Taken> taken = Optional.ofNullable(state.facts().taken().get(htlc.outPoint()));
         boolean ourCommitment = state.spend().orElseThrow() instanceof FundingSpend.Ours;
         Outcome outcome = taken.map(how -> ourCommitment && how.preimage() != htlc.offeredByUs() ? Outcome.FIRST_STAGE
                         : how.preimage() ? Outcome.CLAIMED : Outcome.TIMEOUT)
                 .orElse(htlc.offeredByUs() ? Outcome.UNCLAIMED : Outcome.TIMEOUT);
-        return new Resolution(type(htlc), outcome, htlc.outPoint(), htlc.htlc().amountMsat() / 1000,
+        return new Resolution(claims.type(htlc.outPoint()), outcome, htlc.outPoint(), htlc.htlc().amountMsat() / 1000,
                 taken.map(ChainFacts.Taken::txid));
     }
 
-    /** Our balance, or the output of our HTLC transaction. Of a forgotten commitment both count as balance. */
-    private static Optional<Resolution> ofDelayed(Claim claim, OnChain state, ChainClaims claims) {
-        if (claim.kind() != Claim.Kind.DELAYED && claim.kind() != Claim.Kind.TO_REMOTE) {
-            return Optional.empty();
-        }
-        Type type = OnChainBalances.origin(claim.outPoint(), state).map(claims.htlcs()::get).map(Resolution::type)
-                .orElse(Type.COMMIT);
+    /** Our balance, the output of our HTLC transaction, or a penalty. */
+    private static Resolution ofClaim(Claim claim, OnChain state, ChainClaims claims) {
+        Type type = claims.type(claim.outPoint());
         Optional<ChainFacts.Taken> taken = Optional.ofNullable(state.facts().taken().get(claim.outPoint()));
-        Outcome outcome = taken.filter(how -> OnChainBalances.isLast(claim, how, state)).isEmpty() ? Outcome.UNCLAIMED
-                : type == Type.OUTGOING_HTLC ? Outcome.TIMEOUT : Outcome.CLAIMED;
-        return Optional.of(new Resolution(type, outcome, claim.outPoint(), claim.amountSat(),
-                taken.map(ChainFacts.Taken::txid)));
-    }
-
-    private static Type type(ChainClaims.HtlcOutput htlc) {
-        return htlc.offeredByUs() ? Type.OUTGOING_HTLC : Type.INCOMING_HTLC;
+        Outcome outcome = taken.map(how -> {
+            if (OnChainBalances.isLast(claim, how, state)) {
+                return claim.kind() == Claim.Kind.DELAYED && type == Type.OUTGOING_HTLC ? Outcome.TIMEOUT
+                        : Outcome.CLAIMED;
+            }
+            return claim.kind() == Claim.Kind.PENALTY_HTLC ? Outcome.FIRST_STAGE : Outcome.UNCLAIMED;
+        }).orElse(Outcome.UNCLAIMED);
+        return new Resolution(type, outcome, claim.outPoint(), claim.amountSat(), taken.map(ChainFacts.Taken::txid));
     }
 }

@@ -117,6 +117,12 @@ final class SweepRequests {
                         .orElse((int) Math.min(claim.deadline(), SweepRequest.NO_DEADLINE));
     }
 
+    /** 0 for an HTLC transaction whose fee the peer's signature has fixed. */
+    long budgetSat(Claim claim) {
+        Entry entry = entries.get(claim.outPoint());
+        return entry == null ? 0 : entry.request.budgetSat();
+    }
+
     /** Of these outputs, those that would be taken at today's feerates if the wallet had plenty. */
     Set<OutPoint> affordable(Predicate<OutPoint> outputs) {
         return Stream.of(true, false).map(needsUtxos -> list(needsUtxos, entry -> outputs.test(entry.claim.outPoint())))

@@ -19,6 +19,7 @@ import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Pair;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.PublishedClaim;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
@@ -105,6 +106,15 @@ class PendingClaimsTest {
                     assertThat(waiting.txid()).isEqualTo(shown.txid());
                     assertThat(waiting.feeSat()).isEqualTo(shown.feeSat());
                 }));
+    }
+
+    @Test
+    void theOutputOfAnHtlcTransactionIsStillAnHtlcWithHalfOfItAsBudget() {
+        Close close = new Close().payment().hubCloses().mine(EXPIRY + 3 - HEIGHT);
+
+        assertThat(close.claims()).filteredOn(claim -> claim.amountSat() == HTLC_SAT).map(PendingClaim::sweep)
+                .containsExactly(Optional.of(
+                        new PendingClaim.Sweep(Claim.Kind.DELAYED, Resolution.Type.OUTGOING_HTLC, HTLC_SAT / 2)));
     }
 
     @Test

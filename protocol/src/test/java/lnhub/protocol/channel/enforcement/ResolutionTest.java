@@ -12,6 +12,7 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.kit.ChainEnd;
 import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.Onions;
+import lnhub.protocol.channel.kit.Rogue;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Tag;
@@ -48,8 +49,44 @@ class ResolutionTest {
             bobs = resolutions(chained.bob).orElse(bobs);
         }
 
-        check(alices, Resolution.Type.OUTGOING_HTLC, outgoing);
-        check(bobs, Resolution.Type.INCOMING_HTLC, incoming);
+        check(alices, Resolution.Type.OUTGOING_HTLC, outgoing, 1);
+        check(bobs, Resolution.Type.INCOMING_HTLC, incoming, 1);
+    }
+
+    @ParameterizedTest(name = "{0} cheats, with an HTLC transaction: {1}")
+    @CsvSource({"alice, false, INCOMING_HTLC, CLAIMED", "bob, false, OUTGOING_HTLC, CLAIMED",
+        "bob, true, OUTGOING_HTLC, FIRST_STAGE CLAIMED"})
+    void eachPenaltyHasItsOutcome(String name, boolean secondStage, Resolution.Type htlc, String outcomes) {
+        ChainEnd cheater = name.equals("alice") ? chained.alice : chained.bob;
+        ChainEnd victim = name.equals("alice") ? chained.bob : chained.alice;
+        Rogue rogue = new Rogue(cheater.end.node, cheater.end.ref);
+        rogue.earn(1, chained.ledger, chained.book);
+        chained.pair.hold = true;
+        for (int payment = 1; payment <= 2; payment++) {
+            chained.pair.pay(chained.pair.alice, payment, 200_000_000, EXPIRY);
+            chained.pair.exchange();
+            rogue.keep(cheater.end.ref, cheater.end.state());
+        }
+        chained.pair.disconnect();
+        cheater.publish(List.of(rogue.kept().getFirst().transaction()));
+        cheater.mute = true;
+        victim.mute = secondStage;
+        chained.mine(1);
+        if (secondStage) {
+            int height = chained.ledger.height();
+            assertThat(chained.ledger.publish(rogue.claims(rogue.kept().getFirst(), height, height, chained.book,
+                    _ -> Optional.of(Onions.preimage(1))))).isEmpty();
+            victim.mute = false;
+        }
+
+        List<Resolution> all = List.of();
+        while (!(victim.end.state() instanceof Closed)) {
+            assertThat(chained.ledger.height()).isLessThan(EXPIRY + 200);
+            all = resolutions(victim).orElseThrow();
+            chained.mine(1);
+        }
+
+        check(all, htlc, outcomes, 2);
     }
 
     private static Optional<List<Resolution>> resolutions(ChainEnd side) {
@@ -57,10 +94,10 @@ class ResolutionTest {
                 ? Optional.of(Resolution.of(state, side.end.node.signer(side.end.ref))) : Optional.empty();
     }
 
-    private void check(List<Resolution> all, Resolution.Type htlc, String outcomes) {
+    private void check(List<Resolution> all, Resolution.Type htlc, String outcomes, int balances) {
         assertThat(all).filteredOn(each -> each.type() == htlc).extracting(each -> each.outcome().name())
                 .containsExactly(outcomes.split(" "));
-        assertThat(all).filteredOn(each -> each.type() != htlc).singleElement().satisfies(balance -> {
+        assertThat(all).filteredOn(each -> each.type() != htlc).hasSize(balances).allSatisfy(balance -> {
             assertThat(balance.type()).isEqualTo(Resolution.Type.COMMIT);
             assertThat(balance.outcome()).isEqualTo(Resolution.Outcome.CLAIMED);
         });
