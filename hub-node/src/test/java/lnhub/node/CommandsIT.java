@@ -51,7 +51,7 @@ class CommandsIT {
             openchannel HUB 100000 --channel_type tweakless | ANCHORS or left out, got STATIC_REMOTE_KEY
             openchannel HUB 100000 --channel_type taproot   | got TAPROOT: the node opens no others
             openchannel HUB 100000 --channel_type zero-fee  | zero-fee-commitments is off
-            openchannel HUB 100000 --min_htlc_msat 1000     | min_htlc_msat must be 0 or 1, got 1000
+            openchannel HUB 100000 --min_htlc_msat 1000001  | must be 1 to 1000000, and is 1000001
             setmccfg --apriorihalflife 2h                   | half_life_seconds must be 3600, got 7200
             setmccfg --estimator bimodal                    | model must be APRIORI
             updatechanpolicy 0 0 80 --chan_point ZEROES:1   | no open channel has this funding output

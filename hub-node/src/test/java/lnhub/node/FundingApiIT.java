@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import lnhub.node.sandbox.chain.Mempool;
 import lnhub.node.sandbox.chain.RegtestChain;
 import lnhub.ops.command.NodeClient;
+import lnhub.ops.lnrpc.BatchOpenChannel;
+import lnhub.ops.lnrpc.BatchOpenChannelRequest;
 import lnhub.ops.lnrpc.Channel;
+import lnhub.ops.lnrpc.ChannelConstraints;
 import lnhub.ops.lnrpc.ChannelPoint;
 import lnhub.ops.lnrpc.CloseChannelRequest;
 import lnhub.ops.lnrpc.FeeReportRequest;
@@ -130,10 +133,12 @@ class FundingApiIT {
     }
 
     @Test
-    void aChannelHasItsOwnUtxoFeerateFeesAndMemo() {
+    void aChannelHasItsOwnUtxoFeerateFeesLimitsAndMemo() {
         OutPoint utxo = freeUtxo();
         ChannelPoint point = lightning.openChannelSync(openWith(alice).addOutpoints(utxo).setMinConfs(3)
-                .setTargetConf(12).setUseBaseFee(true).setUseFeeRate(true).setFeeRate(250).setMemo("for tea").build());
+                .setTargetConf(12).setUseBaseFee(true).setUseFeeRate(true).setFeeRate(250).setMemo("for tea")
+                .setRemoteChanReserveSat(50_000).setRemoteMaxValueInFlightMsat(400_000_000).setRemoteMaxHtlcs(30)
+                .setMinHtlcMsat(2_000).setMaxLocalCsv(720).build());
 
         assertSpendsOnly(txid(point.getFundingTxidBytes()), utxo);
         assertFeerate(txid(point.getFundingTxidBytes()), 20);
@@ -143,6 +148,10 @@ class FundingApiIT {
         network.mine(TestNetwork.DEPTH);
         Channel channel = channel(point);
         assertThat(channel.getMemo()).isEqualTo("for tea");
+        assertThat(channel.getRemoteConstraints()).returns(50_000L, ChannelConstraints::getChanReserveSat)
+                .returns(400_000_000L, ChannelConstraints::getMaxPendingAmtMsat)
+                .returns(30, ChannelConstraints::getMaxAcceptedHtlcs)
+                .returns(2_000L, ChannelConstraints::getMinHtlcMsat);
         assertThat(lightning.feeReport(FeeReportRequest.getDefaultInstance()).getChannelFeesList())
                 .filteredOn(fees -> fees.getChanId() == channel.getChanId()).singleElement()
                 .matches(fees -> fees.getBaseFeeMsat() == 0 && fees.getFeePerMil() == 250);
@@ -160,6 +169,19 @@ class FundingApiIT {
 
         assertThat(channel(updates.next().getChanOpen().getChannelPoint()).getCapacity()).isEqualTo(1_000_000_000);
         assertThat(updates.hasNext()).isFalse();
+    }
+
+    /** With a new peer, since a batch is refused while another opening with the same one is under way. */
+    @Test
+    void aBatchFailsIfAPeerAsksForALongerDelayThanItsChannelAllows() {
+        HubNode dave = network.start("dave");
+        network.connect(hub, dave.nodeId(), dave.lightningAddress());
+
+        assertThatThrownBy(() -> lightning.batchOpenChannel(BatchOpenChannelRequest.newBuilder()
+                .addChannels(BatchOpenChannel.newBuilder().setNodePubkey(ByteString.copyFrom(dave.nodeId().toArray()))
+                        .setLocalFundingAmount(1_000_000).setMaxLocalCsv(719)).build()))
+                .hasMessageContaining("to_self_delay 720 is more than 719");
+        network.stop(dave);
     }
 
     @Test
@@ -218,6 +240,12 @@ class FundingApiIT {
         return Stream.of(
                 refused("mutually exclusive", openWith(alice).setTargetConf(5).setSatPerVbyte(3)),
                 refused("and not both", openWith(alice).setFundMax(true)),
+                refused("must be 10000 to 200000, and is 9999", openWith(alice).setRemoteChanReserveSat(9_999)),
+                refused("must be 10000000 to 200000000, and is 50000",
+                        openWith(alice).setLocalFundingAmount(0).setFundMax(true).setRemoteChanReserveSat(50_000)),
+                refused("must be 1 to 240, and is 483", openWith(alice).setRemoteMaxHtlcs(483)),
+                refused("must be 1 to 2016, and is 2017", openWith(alice).setMaxLocalCsv(2_017)),
+                refused("and is -1", openWith(alice).setMinHtlcMsat(-1)),
                 refused("use_base_fee", openWith(alice).setBaseFee(5)),
                 refused("and 999 are needed", openWith(alice).addOutpoints(utxo).setMinConfs(999)),
                 refused("and 999 are needed", pay().addOutpoints(utxo).setMinConfs(999)),

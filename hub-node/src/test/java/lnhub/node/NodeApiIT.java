@@ -270,7 +270,6 @@ class NodeApiIT {
     @ParameterizedTest
     @Order(0)
     @CsvSource(delimiter = '|', textBlock = """
-        OpenChannelSync | node_pubkey_string: KEY local_funding_amount: 100000 max_local_csv: 9 | max_local_csv
         SendPaymentV2 | payment_request: "lnbcrt1" fee_limit_sat: 10 fee_limit_msat: 5 | mutually exclusive
         SendPaymentV2 | payment_request: "lnbcrt1" dest: "x" | together with payment_request
         SendPaymentV2 | dest: "x" | dest must be

@@ -8,7 +8,10 @@ import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.ChosenFeerate;
 import lnhub.actors.services.Refusals;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
+import lnhub.persistence.kryo.Capability;
 import lnhub.protocol.channel.Effect;
+import lnhub.protocol.channel.OpenLimits;
 import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.PublicKey;
@@ -51,6 +54,11 @@ public record OpenOrder(PublicKey peer, OpenRequest request, Optional<Commitment
                     policy.maxFundingSat());
             checkAgainst(request.fundingSat(), policy);
         }
+        if (!request.limits().equals(OpenLimits.NONE)
+                && !AkkaKryoSerializer.registry(services.system()).clusterVersion().allows(Capability.OPEN_LIMITS)) {
+            throw Refusals.precondition("a channel can have limits of its own only after the upgrade is committed:"
+                    + " run \"hub cluster commit-version\", or leave them out");
+        }
         feeBaseMsat.ifPresent(msat -> Refusals.within("the base fee in millisatoshi", msat, 0, MAX_FEE));
         feePpm.ifPresent(ppm -> Refusals.within("the fee rate in millionths", ppm, 0, MAX_FEE));
         Refusals.checkLabel(memo);
@@ -67,6 +75,9 @@ public record OpenOrder(PublicKey peer, OpenRequest request, Optional<Commitment
     /** The checks that depend on the capacity. */
     void checkAgainst(long fundingSat, ChannelPolicy policy) {
         Refusals.within("the amount pushed in millisatoshi", request.pushMsat(), 0, fundingSat * 1000);
+        request.limits().objection(fundingSat, policy).ifPresent(objection -> {
+            throw Refusals.invalid(objection);
+        });
     }
 
     /** The same for a channel of a batch or a PSBT. */

@@ -2,6 +2,13 @@ package lnhub.actors.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.BootstrapSetup;
+import akka.actor.setup.ActorSystemSetup;
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.ConfigFactory;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,15 +17,21 @@ import java.util.OptionalLong;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.directory.AllMembers;
 import lnhub.actors.funding.OpenOrder;
 import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.node.NodeRegistry;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.protocol.channel.Effect.Outcome;
+import lnhub.protocol.channel.OpenLimits;
 import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Channels that are opened with fees, a memo, or all that there is. */
 class OpeningWishesTest extends HubFixture {
@@ -58,6 +71,24 @@ class OpeningWishesTest extends HubFixture {
         assertThat(open.request().feeratePerKw()).hasValue(hub.view.feeratePerKw());
         assertThat(hub.wallet.held).isEmpty();
         assertThat(hub.channels.withAnchors()).isZero();
+    }
+
+    @Test
+    void limitsWaitForTheUpgradeToBeCommitted(@TempDir Path folder) throws Exception {
+        ClusterVersion version = new ClusterVersion(2);
+        ActorTestKit kit = ActorTestKit.create(ActorSystem.create(Behaviors.empty(), "api", ActorSystemSetup.create(
+                BootstrapSetup.create(ConfigFactory.parseString("akka.actor.provider = local")
+                        .withFallback(ConfigFactory.load())), AkkaKryoSerializer.setup(NodeRegistry.create(version)))));
+        OpenOrder order = new OpenOrder(TestStates.PEER, new OpenRequest(1_000_000, 0, true, OptionalInt.empty(), false,
+                false, new OpenLimits(0, 0, 30, 0, 0)));
+        try (TestHub upgrading = new TestHub(folder, kit, AllMembers::alone)) {
+            upgrading.fundingCalls.open(order, opening);
+            opening.expectRefused(Code.FAILED_PRECONDITION, "hub cluster commit-version");
+
+            version.committed(3);
+            upgrading.fundingCalls.open(order, opening);
+            upgrading.peer.expectMessageClass(PeerCommand.Query.class);
+        }
     }
 
     @Test

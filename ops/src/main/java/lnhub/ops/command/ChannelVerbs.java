@@ -75,9 +75,14 @@ final class ChannelVerbs {
         @Option(names = "--channel_type", paramLabel = "TYPE", description = "anchors or zero-fee; without it,"
                 + " zero-fee where that is possible")
         private String type;
-        @Option(names = "--min_htlc_msat", description = "the smallest HTLC that we take: the node has one minimum for"
-                + " all channels, and refuses others")
+        @Option(names = "--min_htlc_msat", description = "the smallest HTLC that we accept")
         private long minHtlcMsat;
+        @Option(names = "--remote_max_value_in_flight_msat", description = "the most that the peer may have in HTLCs")
+        private long maxInFlightMsat;
+        @Option(names = "--remote_reserve_sats", description = "the channel reserve of the peer")
+        private long reserveSat;
+        @Option(names = "--max_local_csv", paramLabel = "BLOCKS", description = "the longest to_self_delay we accept")
+        private int maxLocalCsv;
         @Option(names = "--remote_csv_delay", paramLabel = "BLOCKS", description = "to_self_delay of the peer")
         private int remoteCsvDelay;
         @Option(names = "--close_address", paramLabel = "ADDR", description = "where a close by both sides pays us")
@@ -168,7 +173,8 @@ final class ChannelVerbs {
                     .setUseFeeRate(feeRate != null).setFeeRate(feeRate == null ? 0 : feeRate)
                     .setSatPerVbyte(satPerVbyte).setTargetConf(confTarget).setPrivate(unannounced)
                     .setScidAlias(scidAlias).setZeroConf(zeroConf)
-                    .setRemoteCsvDelay(remoteCsvDelay).setMinHtlcMsat(minHtlcMsat)
+                    .setRemoteCsvDelay(remoteCsvDelay).setMinHtlcMsat(minHtlcMsat).setMaxLocalCsv(maxLocalCsv)
+                    .setRemoteMaxValueInFlightMsat(maxInFlightMsat).setRemoteChanReserveSat(reserveSat)
                     .setCommitmentType(type == null ? CommitmentType.UNKNOWN_COMMITMENT_TYPE : TYPES.get(type))
                     .setCloseAddress(closeAddress == null ? "" : closeAddress).build();
         }

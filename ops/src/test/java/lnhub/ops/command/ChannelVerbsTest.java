@@ -21,6 +21,9 @@ class ChannelVerbsTest extends VerbsFixture {
             openchannel 02aa 50000 --channel_type anchors --min_htlc_msat 1 \
                 | OpenChannel node_pubkey: x'02aa' min_confs: 1 local_funding_amount: 50000 \
                   commitment_type: ANCHORS min_htlc_msat: 1
+            openchannel 02aa 50000 --remote_max_value_in_flight_msat 7 --remote_reserve_sats 8 --max_local_csv 9 \
+                | OpenChannel node_pubkey: x'02aa' min_confs: 1 local_funding_amount: 50000 \
+                  remote_max_value_in_flight_msat: 7 remote_chan_reserve_sat: 8 max_local_csv: 9
             batchopenchannel [{"node_pubkey":"02$TXID","local_funding_amount":50000}] \
                 | BatchOpenChannel channels { node_pubkey: x'02$TXID' local_funding_amount: 50000 }
             closechannel ab 1 --conf_target 5 \

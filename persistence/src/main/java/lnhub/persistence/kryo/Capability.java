@@ -17,6 +17,8 @@ public enum Capability {
     LONG_OUTCOMES(3),
     /** Storing the anchor among the resolutions of a closed channel. */
     ANCHOR_RESOLUTIONS(3),
+    /** Opening a channel with limits of its own. */
+    OPEN_LIMITS(3),
     ;
 
     private final int clusterVersion;

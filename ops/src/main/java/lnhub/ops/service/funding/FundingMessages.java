@@ -41,7 +41,7 @@ final class FundingMessages {
 
     /** @param feeWithin the chain's estimate for a number of blocks */
     static OpenOrder order(OpenChannelRequest request, IntUnaryOperator feeWithin) {
-        OpenLimits limits = limits(request);
+        Requests.refuse(request);
         Optional<CommitmentFormat> format = format(request.getCommitmentType());
         ByteString key = request.getNodePubkey();
         PublicKey peer = key.isEmpty() ? Requests.publicKey("node_pubkey_string", request.getNodePubkeyString())
@@ -60,7 +60,7 @@ final class FundingMessages {
         OptionalInt feerate = Requests.feeratePerKw(request.getSatPerVbyte(), request.getSatPerByte(),
                 request.getTargetConf(), feeWithin);
         return new OpenOrder(peer, new OpenRequest(fundingSat, pushSat * 1000, !request.getPrivate(), feerate,
-                request.getScidAlias(), request.getZeroConf(), limits), format,
+                request.getScidAlias(), request.getZeroConf(), limits(request)), format,
                 Requests.optional(request.getCloseAddress()), csv, request.getFundMax(),
                 CoinWishes.choice(request.getMinConfs(), request.getSpendUnconfirmed(), request.getOutpointsList()),
                 fee(request.getUseBaseFee(), request.getBaseFee()), fee(request.getUseFeeRate(), request.getFeeRate()),
@@ -68,13 +68,10 @@ final class FundingMessages {
     }
 
     private static OpenLimits limits(OpenChannelRequest request) {
-        Requests.refuse(request, "remote_max_value_in_flight_msat", "remote_max_htlcs", "max_local_csv",
-                "remote_chan_reserve_sat");
-        if (request.getMinHtlcMsat() < 0 || request.getMinHtlcMsat() > 1) {
-            throw Requests.invalid("min_htlc_msat must be 0 or 1, got " + request.getMinHtlcMsat() + ": the node has"
-                    + " one minimum for all of its channels, hub.channel.htlc-minimum-msat");
-        }
-        return OpenLimits.NONE;
+        // bos and ThunderHub always send 1, which must not undercut the node's own minimum.
+        long minHtlcMsat = request.getMinHtlcMsat() == 1 ? 0 : request.getMinHtlcMsat();
+        return new OpenLimits(request.getRemoteChanReserveSat(), request.getRemoteMaxValueInFlightMsat(),
+                request.getRemoteMaxHtlcs(), minHtlcMsat, request.getMaxLocalCsv());
     }
 
     private static Optional<CommitmentFormat> format(CommitmentType type) {
