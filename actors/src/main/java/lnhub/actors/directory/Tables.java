@@ -70,6 +70,7 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
                     .collect(Collectors.toSet());
             Stream.concat(List.copyOf(channels.disabled()).stream(), disabled.stream())
                     .forEach(ref -> channels.setDisabled(ref, disabled.contains(ref)));
+            channels.rejectHtlc().setStored(policies.rejectsHtlc());
         }
     }
 
@@ -103,6 +104,15 @@ public record Tables(ForwardingHistory history, ChannelDirectory directory, Chan
         store(channels, Map.of(), _ -> {
             policies.setDisabled(ref.toHex(), disabled);
             channels.setDisabled(ref, disabled);
+            return true;
+        });
+    }
+
+    /** All processes read it with the policies. Blocks. */
+    public void storeRejectHtlc(NodeChannels channels, boolean reject) throws SQLException {
+        store(channels, Map.of(), _ -> {
+            policies.setRejectHtlc(reject);
+            channels.rejectHtlc().setStored(reject);
             return true;
         });
     }

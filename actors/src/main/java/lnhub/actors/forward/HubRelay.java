@@ -81,7 +81,7 @@ public final class HubRelay implements Relay {
         able.sort(Comparator.comparing(channel -> !channel.ref().equals(named.get().ref())));
         List<Candidate> candidates = able.stream().filter(channel -> !refused.contains(channel.ref()))
                 .map(this::candidate).toList();
-        if (candidates.isEmpty() || defenceless.getAsBoolean()) {
+        if (candidates.isEmpty() || defenceless.getAsBoolean() || channels.rejectHtlc().isOn()) {
             return new Choice.Decline(busy(payload.shortChannelId()));
         }
         ForwardRequest request = new ForwardRequest(incoming.amountMsat(), incoming.cltvExpiry(),

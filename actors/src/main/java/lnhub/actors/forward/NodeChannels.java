@@ -51,6 +51,7 @@ public final class NodeChannels {
     private final UnconfirmedChannels unconfirmed = new UnconfirmedChannels();
     private final Set<ChannelRef> restarting = ConcurrentHashMap.newKeySet();
     private final Set<ChannelRef> disabled = ConcurrentHashMap.newKeySet();
+    private final RejectHtlc rejectHtlc = new RejectHtlc();
     private final ChannelSums sums = new ChannelSums();
     private final List<Consumer<ChannelRef>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean policiesStored = new AtomicBoolean();
@@ -323,6 +324,15 @@ public final class NodeChannels {
         return stored(ref).filter(StoredPolicy::pinned).isPresent();
     }
 
+    /** Whether the fee engine sets this channel's fees and its largest HTLC. */
+    public boolean isManagedByEngine(ChannelRef ref) {
+        return feeEngineApplies && !isPinned(ref);
+    }
+
+    public RelayPolicy defaults() {
+        return defaults;
+    }
+
     /** Before policies are loaded. Where the fee engine does not apply its decisions, only its last fees stay. */
     public void feeEngineApplies(boolean applies) {
         feeEngineApplies = applies;
@@ -344,6 +354,10 @@ public final class NodeChannels {
         if (here) {
             listeners.forEach(listener -> listener.accept(ref));
         }
+    }
+
+    public RejectHtlc rejectHtlc() {
+        return rejectHtlc;
     }
 
     /** The channels that the operator has disabled with UpdateChanStatus. */

@@ -1,5 +1,6 @@
 package lnhub.actors.messages;
 
+import lnhub.persistence.kryo.Capability;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
@@ -141,6 +142,10 @@ public final class MessageRegistrations {
         table.register(860, PeerCommand.OpenAs.class, 1);
         table.register(851, PeerCommand.OpenUnfunded.class, 1);
         table.register(892, PeerCommand.OpenFrom.class, 1);
+        int details = Capability.PEER_DETAILS.clusterVersion();
+        table.register(1270, PeerCommand.Describe.class, 1).since(details, PeerCommand.Describe.class);
+        table.register(1271, PeerCommand.Details.class, 1).since(details, PeerCommand.Details.class);
+        table.register(1272, PeerCommand.ReceivedError.class, 1).since(details, PeerCommand.ReceivedError.class);
     }
 
     private static void connectionMessages(KryoRegistry.Builder table) {

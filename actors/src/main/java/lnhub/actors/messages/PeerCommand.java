@@ -130,6 +130,21 @@ public sealed interface PeerCommand {
     record Query(ActorRef<Status> replyTo) implements PeerCommand {
     }
 
+    /** As {@link Query}, with what only the operator wants to know. */
+    record Describe(ActorRef<Details> replyTo) implements PeerCommand {
+    }
+
+    /**
+     * @param connectedAtMs when the latest connection began, since 1970; 0: not known
+     * @param errors the last few that the peer has sent while it had a channel, the oldest first
+     */
+    record Details(Status status, long connectedAtMs, List<ReceivedError> errors) {
+    }
+
+    /** @param text printable, and cut short */
+    record ReceivedError(long atMs, Bytes32 channelId, String text) {
+    }
+
     /** Where can the peer be reached? {@link Located} answers. */
     record Locate(ActorRef<Located> replyTo) implements PeerCommand {
     }

@@ -251,6 +251,7 @@ public final class NodeActors {
         directory.stateChanges().listen(ChannelLifeLog::log);
         this.tables = Tables.of(outside.database(), system.dispatchers().lookup(ASKING));
         directory.feeEngineApplies(settings.fees().mode() == FeeSettings.Mode.AUTO);
+        directory.rejectHtlc().configure(settings.rejectHtlc());
         tables.followPolicies(directory);
         KryoCodec codec = new KryoCodec(AkkaKryoSerializer.registry(system));
         this.seal = new ChannelSeal(codec, seed.secret("backups of channels on " + settings.chainHash()));

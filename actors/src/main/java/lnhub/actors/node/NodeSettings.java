@@ -28,12 +28,13 @@ import lnhub.routing.forward.RelayPolicy;
  * @param zeroConfPeers whose channels may be used before their funding confirms
  * @param zeroFeeCommitments whether new channels may have zero-fee commitments; if so, bitcoind relayed them at start
  * @param keepForwards how long the history has each forward; empty: for ever
+ * @param rejectHtlc whether nothing is forwarded
  */
 public record NodeSettings(String alias, int rgbColor, List<String> addresses, Bytes32 chainHash,
         InvoiceNetwork network, ChannelPolicy channels, RelayPolicy relay, ForwardLimits forwardLimits,
         boolean interceptorRequired, Duration tick, Duration signDelay, Duration heartbeat, Duration gossipInterval,
         Clock clock, FeeSettings fees, InstantSource feeClock, Set<PublicKey> zeroConfPeers,
-        boolean zeroFeeCommitments, Optional<Duration> keepForwards) {
+        boolean zeroFeeCommitments, Optional<Duration> keepForwards, boolean rejectHtlc) {
 
     /** With the fee engine off. */
     public NodeSettings(String alias, int rgbColor, List<String> addresses, Bytes32 chainHash, InvoiceNetwork network,
@@ -41,13 +42,13 @@ public record NodeSettings(String alias, int rgbColor, List<String> addresses, B
             Duration tick, Duration signDelay, Duration heartbeat, Duration gossipInterval, Clock clock) {
         this(alias, rgbColor, addresses, chainHash, network, channels, relay, forwardLimits, interceptorRequired, tick,
                 signDelay, heartbeat, gossipInterval, clock, FeeSettings.DEFAULT, clock, Set.of(), false,
-                Optional.empty());
+                Optional.empty(), false);
     }
 
     public NodeSettings named(String otherAlias, int otherColor) {
         return new NodeSettings(otherAlias, otherColor, addresses, chainHash, network, channels, relay, forwardLimits,
                 interceptorRequired, tick, signDelay, heartbeat, gossipInterval, clock, fees, feeClock, zeroConfPeers,
-                zeroFeeCommitments, keepForwards);
+                zeroFeeCommitments, keepForwards, rejectHtlc);
     }
 
     /** What it says of itself until it is told otherwise. */

@@ -1,8 +1,11 @@
 package lnhub.actors.peer;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import lnhub.actors.messages.PeerCommand.ReceivedError;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 
@@ -14,10 +17,25 @@ import lnhub.protocol.units.ChannelRef;
 final class ErrorsOfAPeer {
     /** As many as of new connections. */
     private static final int FOR_ONE = 30;
+    /** For ListPeers, as many as lnd keeps. */
+    private static final int KEPT = 10;
 
     /** Two for each channel that a peer may have. */
     private final Allowance forAll = new Allowance(2_000);
     private final Map<ChannelRef, Allowance> forEach = new HashMap<>();
+    private final Deque<ReceivedError> latest = new ArrayDeque<>(0);
+
+    void keep(ReceivedError error) {
+        latest.add(error);
+        if (latest.size() > KEPT) {
+            latest.remove();
+        }
+    }
+
+    /** The oldest first. */
+    List<ReceivedError> latest() {
+        return List.copyOf(latest);
+    }
 
     /** @param named by the error: zeroes mean all (BOLT 1). @param channels all of the peer's, with their ids */
     List<ChannelRef> hearers(Bytes32 named, Map<ChannelRef, Bytes32> channels) {

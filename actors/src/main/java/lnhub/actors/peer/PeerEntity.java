@@ -68,6 +68,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     /** Channels that the peer wants and that wait for a script of ours. */
     private int preparing;
     private int connections;
+    private long connectedAtMs;
 
     /** @param passivate asks the shard to end this entity until somebody has something to tell it */
     public static Behavior<PeerCommand> create(PublicKey nodeId, PeerServices services, Entities entities,
@@ -158,8 +159,9 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             case PeerCommand.OpenWithScript open -> open(open);
             case PeerCommand.OpenNext next -> ownOpenings.next();
             case PeerCommand.LookAfter channel -> unrecorded.look(channel);
-            case PeerCommand.Query query -> query.replyTo().tell(PeerCommand.Status.of(current,
-                    Math.max(0, connections - 1), state.channels().size()));
+            case PeerCommand.Query query -> query.replyTo().tell(status(state));
+            case PeerCommand.Describe describe ->
+                    describe.replyTo().tell(new PeerCommand.Details(status(state), connectedAtMs, errors.latest()));
             case PeerCommand.Locate locate -> locate.replyTo().tell(new PeerCommand.Located(dialler.addresses(state)));
             case PeerCommand.Recall recall -> {
                 return Effect().persist(dialler.recall(recall.addresses(), state));
@@ -169,6 +171,10 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             case PeerCommand.Unknown due -> missed.takeIfUnknown(due.channelId()).ifPresent(this::unknown);
         }
         return Effect().none();
+    }
+
+    private PeerCommand.Status status(PeerState state) {
+        return PeerCommand.Status.of(current, Math.max(0, connections - 1), state.channels().size());
     }
 
     // --- connections ---
@@ -205,6 +211,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         opening.clear();
         missed.clear();
         connections++;
+        connectedAtMs = services.clock().millis();
         // A channel must hear of the connection before it hears anything over it.
         state.channels().keySet().forEach(ref ->
                 channel(ref, new ChannelCommand.PeerConnected(connected.connection(), connected.channelFeatures())));
@@ -397,6 +404,10 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
 
     /** Said right before the connection ended, it may be heard after that: the peer means its channels all the same. */
     private void failed(PeerState state, PeerCommand.Failed failed) {
+        // Anybody can connect with any number of keys: only a channel is worth the memory.
+        if (!state.channels().isEmpty()) {
+            errors.keep(new PeerCommand.ReceivedError(services.clock().millis(), failed.channelId(), failed.text()));
+        }
         ChannelCommand error = new ChannelCommand.Tell(new Command.PeerError(failed.text()));
         errors.hearers(failed.channelId(), state.channels()).forEach(ref -> channel(ref, error));
         if (isCurrent(failed.connection())) {

@@ -1,5 +1,7 @@
 package lnhub.actors.rpc;
 
+import akka.actor.typed.RecipientRef;
+import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.AskPattern;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +24,7 @@ import lnhub.actors.peer.PeerMessage;
 import lnhub.actors.peer.PeerPresence;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
+import lnhub.persistence.kryo.Capability;
 import lnhub.persistence.tables.PermanentPeerTable;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
@@ -33,7 +36,7 @@ public final class PeerCalls {
     private final ApiServices services;
 
     /** A connected peer. */
-    public record Peer(ShownConnection connection, PeerCommand.Status status, List<ChannelSummary> channels) {
+    public record Peer(ShownConnection connection, PeerCommand.Details details, List<ChannelSummary> channels) {
     }
 
     public PeerCalls(ApiServices services) {
@@ -61,9 +64,14 @@ public final class PeerCalls {
 
     private CompletionStage<Optional<Peer>> peer(PublicKey nodeId, List<ShownConnection> connections,
             List<ChannelSummary> channels) {
-        return AskPattern.ask(services.channels().peers().apply(nodeId), PeerCommand.Query::new, ANSWER_WITHIN,
-                services.system().scheduler()).thenApply(status -> status.connected()
-                        ? Optional.of(new Peer(current(connections, status), status, channels)) : Optional.empty());
+        RecipientRef<PeerCommand> entity = services.channels().peers().apply(nodeId);
+        Scheduler scheduler = services.system().scheduler();
+        CompletionStage<PeerCommand.Details> asked = services.allows(Capability.PEER_DETAILS)
+                ? AskPattern.ask(entity, PeerCommand.Describe::new, ANSWER_WITHIN, scheduler)
+                : AskPattern.ask(entity, PeerCommand.Query::new, ANSWER_WITHIN, scheduler)
+                        .thenApply(status -> new PeerCommand.Details(status, 0, List.of()));
+        return asked.thenApply(details -> details.status().connected()
+                ? Optional.of(new Peer(current(connections, details.status()), details, channels)) : Optional.empty());
     }
 
     /** While one connection replaces another there are both, maybe in two processes: the entity knows which is used. */

@@ -18,9 +18,11 @@ import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.forward.PolicyUpdate;
+import lnhub.actors.forward.StoredPolicy;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
+import lnhub.persistence.kryo.Capability;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ChannelRef;
@@ -63,38 +65,41 @@ public final class PolicyCalls {
     public CompletionStage<Map<OutPoint, String>> update(Optional<OutPoint> funding, PolicyUpdate update) {
         check(update);
         Map<OutPoint, String> failures = new LinkedHashMap<>();
-        Map<ChannelRef, RelayPolicy> changes = new LinkedHashMap<>();
-        List<NodeChannel> channels = services.channels().all().all().stream()
-                .filter(c -> funding.map(c::isAt).orElse(true))
-                .map(services.channels().all()::withoutEngine).toList();
-        if (funding.isPresent() && channels.isEmpty()) {
-            failures.put(funding.get(), "no open channel has this funding output");
-        }
-        for (NodeChannel channel : channels) {
-            reason(channel, update).ifPresentOrElse(
-                    reason -> failures.put(channel.funding().outPoint(), reason),
-                    () -> changes.put(channel.ref(), changed(channel, update)));
-        }
-        if (changes.isEmpty() && funding.isPresent()) {
-            return CompletableFuture.completedFuture(failures);
-        }
+        Map<ChannelRef, StoredPolicy> changes = new LinkedHashMap<>();
+        NodeChannels all = services.channels().all();
         return services.tables().ask(() -> {
-            if (funding.isEmpty()) {
-                services.tables().requireAll(channels);
+            // Under the lock of all writers of policies, so that no value of a concurrent update is undone.
+            synchronized (services.tables().policies()) {
+                if (update.isPartial()) {
+                    // Another process may have stored a value that is to stay.
+                    services.tables().loadPolicies(all);
+                }
+                List<NodeChannel> channels = all.all().stream().filter(c -> funding.map(c::isAt).orElse(true)).toList();
+                if (funding.isEmpty()) {
+                    services.tables().requireAll(channels);
+                } else if (channels.isEmpty()) {
+                    failures.put(funding.get(), "no open channel has this funding output");
+                }
+                for (NodeChannel channel : channels) {
+                    reason(all.withoutEngine(channel), update).or(() -> undoneByEngine(channel, update))
+                            .ifPresentOrElse(reason -> failures.put(channel.funding().outPoint(), reason),
+                                    () -> changes.put(channel.ref(), changed(channel, update)));
+                }
+                services.tables().store(all, changes);
+                return channels;
             }
-            services.tables().storePolicies(services.channels().all(), changes);
-            return failures;
-        }).thenCompose(answer -> shown(channels, changes, LOOKS).thenApply(_ -> answer));
+        }).thenCompose(channels -> shown(channels, changes, LOOKS)).thenApply(_ -> failures);
     }
 
     /**
      * Tools read the graph right after the answer: Balance of Satoshis waits two minutes when it finds the old fee. The
      * policy is in force whatever gossip does, so that is waited for only briefly.
      */
-    private CompletableFuture<Void> shown(List<NodeChannel> channels, Map<ChannelRef, RelayPolicy> changes, int looks) {
+    private CompletableFuture<Void> shown(List<NodeChannel> channels, Map<ChannelRef, StoredPolicy> changes,
+            int looks) {
         List<NodeChannel> behind = channels.stream().dropWhile(channel -> !changes.containsKey(channel.ref())
-                || inGraph(channel).map(RelayPolicy::of).map(channel.possible(changes.get(channel.ref()))::equals)
-                        .orElse(true)).toList();
+                || inGraph(channel).map(RelayPolicy::of)
+                        .map(channel.possible(changes.get(channel.ref()).policy())::equals).orElse(true)).toList();
         CompletableFuture<Void> now = CompletableFuture.completedFuture(null);
         return behind.isEmpty() || looks == 0 ? now
                 : now.thenComposeAsync(_ -> shown(behind, changes, looks - 1), NEXT_LOOK);
@@ -115,8 +120,8 @@ public final class PolicyCalls {
     }
 
     private static void check(PolicyUpdate update) {
-        Refusals.within("the cltv_expiry_delta in blocks", update.cltvExpiryDelta(),
-                ForwardLimits.MIN_CLTV_EXPIRY_DELTA, ForwardLimits.MAX_CLTV_EXPIRY_DELTA);
+        update.cltvExpiryDelta().ifPresent(delta -> Refusals.within("the cltv_expiry_delta in blocks", delta,
+                ForwardLimits.MIN_CLTV_EXPIRY_DELTA, ForwardLimits.MAX_CLTV_EXPIRY_DELTA));
         update.inbound().ifPresent(fee -> Refusals.check(fee.baseMsat() <= 0 && fee.proportionalMillionths() <= 0,
                 "positive values for inbound fees are not supported: most payers do not know of them, and would not"
                         + " pay them"));
@@ -139,11 +144,50 @@ public final class PolicyCalls {
                 + maximum + " msat") : Optional.empty();
     }
 
-    private RelayPolicy changed(NodeChannel channel, PolicyUpdate update) {
-        return new RelayPolicy(update.feeBaseMsat(), update.feeProportionalMillionths(), update.cltvExpiryDelta(),
-                update.htlcMinimumMsat().orElse(channel.policy().htlcMinimumMsat()),
-                update.htlcMaximumMsat().orElse(services.channels().all().operatorsPolicy(channel).htlcMaximumMsat()),
-                update.inbound().orElse(channel.policy().inbound()));
+    /** Without a fee the channel stays with the fee engine, which would soon replace these values. */
+    private Optional<String> undoneByEngine(NodeChannel channel, PolicyUpdate update) {
+        NodeChannels all = services.channels().all();
+        if (update.namesFee() || !all.isManagedByEngine(channel.ref())) {
+            return Optional.empty();
+        }
+        int least = all.defaults().cltvExpiryDelta();
+        return update.htlcMaximumMsat().map(_ -> "sets its largest HTLC")
+                .or(() -> update.cltvExpiryDelta().filter(delta -> delta < least)
+                        .map(_ -> "keeps its cltv_expiry_delta at " + least + " or more"))
+                .map(what -> "the fee engine " + what + ": pin the channel first, with hub fees pin");
+    }
+
+    private StoredPolicy changed(NodeChannel channel, PolicyUpdate update) {
+        NodeChannels all = services.channels().all();
+        Optional<StoredPolicy> ofEngine = all.stored(channel.ref()).filter(StoredPolicy::isByEngine);
+        if (ofEngine.isPresent() && all.isManagedByEngine(channel.ref()) && !update.namesFee()) {
+            RelayPolicy policy = update.applyTo(ofEngine.get().policy());
+            // As the engine's valve does, the largest HTLC follows a smallest that has passed it.
+            return new StoredPolicy(policy.between(policy.htlcMinimumMsat(),
+                    Math.max(policy.htlcMinimumMsat(), policy.htlcMaximumMsat())), false, ofEngine.get().former());
+        }
+        return new StoredPolicy(update.applyTo(all.operatorsPolicy(channel)),
+                update.namesFee() || all.isPinned(channel.ref()), StoredPolicy.Former.NONE);
+    }
+
+    /** Whether this process fails every new forward. */
+    public boolean rejectsHtlc() {
+        return services.channels().all().rejectHtlc().isOn();
+    }
+
+    /** For all processes, and over restarts. HTLCs that were forwarded already are resolved as usual. */
+    public CompletionStage<Boolean> rejectHtlc(boolean reject) {
+        if (!reject && services.channels().all().rejectHtlc().isOnBySetting()) {
+            throw Refusals.precondition("hub.relay.reject-htlc is set: remove it from the settings, and restart");
+        }
+        if (reject && !services.allows(Capability.REJECT_HTLC)) {
+            throw Refusals.precondition("processes of the previous release would go on forwarding: end the upgrade"
+                    + " with hub cluster commit-version first");
+        }
+        return services.tables().ask(() -> {
+            services.tables().storeRejectHtlc(services.channels().all(), reject);
+            return reject;
+        });
     }
 
     /** Of every open channel. */

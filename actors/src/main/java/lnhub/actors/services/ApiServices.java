@@ -30,6 +30,8 @@ import lnhub.actors.news.HtlcNews;
 import lnhub.actors.news.Source;
 import lnhub.actors.peer.PeerMessage;
 import lnhub.actors.peer.PeerPresence;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
+import lnhub.persistence.kryo.Capability;
 import lnhub.protocol.channel.HeldForward;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.signer.ChannelPublicKeys;
@@ -53,6 +55,10 @@ public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables,
         Network network, News news, ChannelSeal seal, Supplier<Bytes> keptBackup, NodeSigner nodeSigner,
         Supplier<CompletionStage<Void>> stop) {
     private static final Duration HEARD_WITHIN = Duration.ofSeconds(30);
+
+    public boolean allows(Capability capability) {
+        return AkkaKryoSerializer.registry(system).clusterVersion().allows(capability);
+    }
 
     /** Fails unless the channel says that it has it: between processes an order may be lost. */
     public CompletionStage<Void> order(ChannelRef ref, ChannelCommand.Orderable order) {

@@ -64,6 +64,14 @@ class HubRelayTest {
     }
 
     @Test
+    void nothingIsForwardedWhileRejectHtlcIsOn() {
+        channels.rejectHtlc().setStored(true);
+        assertThat(choose(0, 40)).isEqualTo(new Choice.Decline(relay.busy(TestStates.id(1))));
+        channels.rejectHtlc().setStored(false);
+        assertThat(choose(0, 40)).isEqualTo(new Choice.Via(TestStates.ref(1)));
+    }
+
+    @Test
     void theIdFromBeforeASpliceForwardsUntilItsLastBlock() {
         SplicedPair spliced = new SplicedPair();
         spliced.alice.spliceOut(100_000);

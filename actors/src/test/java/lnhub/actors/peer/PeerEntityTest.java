@@ -156,6 +156,30 @@ class PeerEntityTest extends PeerFixture {
                 ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore());
     }
 
+    @Test
+    void theLastTenErrorsOfAPeerWithAChannelAreKeptOverItsConnections() {
+        TestProbe<PeerCommand.Details> operator = kit.createTestProbe();
+        connected();
+        peer.tell(new PeerCommand.Failed(connection.ref(), UNKNOWN, "without a channel"));
+        peer.tell(new PeerCommand.Describe(operator.ref()));
+        PeerCommand.Details first = operator.receiveMessage(SOON);
+        assertThat(first.errors()).isEmpty();
+
+        peer.tell(new PeerCommand.Register(CHANNEL, CHANNEL_ID));
+        awaitChannels(1);
+        for (char text = 'a'; text <= 'l'; text++) {
+            peer.tell(new PeerCommand.Failed(connection.ref(), UNKNOWN, String.valueOf(text)));
+        }
+        later = Duration.ofHours(1);
+        connected(kit.createTestProbe());
+        peer.tell(new PeerCommand.Describe(operator.ref()));
+        PeerCommand.Details second = operator.receiveMessage(SOON);
+        assertThat(second.errors()).extracting(PeerCommand.ReceivedError::text)
+                .containsExactly("cdefghijkl".split(""));
+        assertThat(second.status().reconnects()).isEqualTo(1);
+        assertThat(second.connectedAtMs() - first.connectedAtMs()).isGreaterThanOrEqualTo(later.toMillis());
+    }
+
     // --- new channels ---
 
     private static OpenChannel wanted() {

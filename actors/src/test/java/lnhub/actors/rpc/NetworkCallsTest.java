@@ -3,9 +3,12 @@ package lnhub.actors.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.ConfigFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +18,13 @@ import java.util.concurrent.ExecutionException;
 import lnhub.actors.api.Refused;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.cluster.TestClusters;
+import lnhub.actors.directory.AllMembers;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.peer.TestConnection;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
@@ -112,6 +119,19 @@ class NetworkCallsTest {
                 .with(new Node.Announced(told, UpdateBudget.full(1, 0))));
         assertThat(new AliasQueries(hub.services).peerAliases(Set.of(TestStates.id(1),
                 PUBLIC))).isEqualTo(Map.of(TestStates.id(1), "peer"));
+    }
+
+    @Test
+    void besideThePreviousReleasePeersAreListedTheOldWayAndRejectHtlcIsRefused() throws Exception {
+        ActorTestKit kit = ActorTestKit.create(TestClusters.ofOne(ConfigFactory.empty(), new ClusterVersion(2)));
+        try (TestHub upgrading = new TestHub(folder.resolve("upgrading"), kit, AllMembers::alone)) {
+            TestConnection.of(STRANGER, 9735, true, 0).openIn(upgrading.connections);
+            var peers = upgrading.peerCalls.peers();
+            upgrading.peer.expectMessageClass(PeerCommand.Query.class, Duration.ofSeconds(60)).replyTo()
+                    .tell(new PeerCommand.Status(true, Optional.empty(), true, Optional.empty(), 0, 1));
+            assertThat(TestHub.get(peers)).hasSize(1);
+            assertThatThrownBy(() -> upgrading.policies.rejectHtlc(true)).hasMessageContaining("commit-version");
+        }
     }
 
     @Test

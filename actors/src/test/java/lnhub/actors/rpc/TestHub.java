@@ -2,9 +2,12 @@ package lnhub.actors.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.BootstrapSetup;
+import akka.actor.setup.ActorSystemSetup;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
@@ -59,6 +62,7 @@ import lnhub.actors.services.NodeFacts;
 import lnhub.actors.services.OwnAnnouncement;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.kryo.ClusterVersion;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.persistence.tables.Schema;
@@ -131,9 +135,14 @@ public final class TestHub implements AutoCloseable {
 
     /** @param folder of the database; a second hub on the same folder is the node after a restart */
     public TestHub(Path folder) throws SQLException {
-        this(folder, ActorTestKit.create("api", ConfigFactory.parseString(
-                "akka.actor.provider = local, akka.log-dead-letters = off").withFallback(ConfigFactory.load())),
-                AllMembers::alone);
+        this(folder, ActorTestKit.create(localSystem()), AllMembers::alone);
+    }
+
+    /** With the node's registry, which knows the cluster version. */
+    private static ActorSystem<Void> localSystem() {
+        return ActorSystem.create(Behaviors.empty(), "api", ActorSystemSetup.create(BootstrapSetup.create(
+                ConfigFactory.parseString("akka.actor.provider = local, akka.log-dead-letters = off")
+                        .withFallback(ConfigFactory.load())), AkkaKryoSerializer.setup(NodeRegistry.create())));
     }
 
     /** One of several processes, which share the database. */
@@ -262,6 +271,8 @@ public final class TestHub implements AutoCloseable {
                 locate.replyTo().tell(new PeerCommand.Located(status.address().stream().toList()));
             } else if (message instanceof PeerCommand.Query query) {
                 query.replyTo().tell(status);
+            } else if (message instanceof PeerCommand.Describe describe) {
+                describe.replyTo().tell(new PeerCommand.Details(status, 0, List.of()));
             }
             return Behaviors.same();
         })));

@@ -203,6 +203,15 @@ class TwoHubsTest {
     }
 
     @Test
+    void rejectHtlcHoldsForAllProcesses() throws Exception {
+        for (boolean reject : List.of(true, false)) {
+            TestHub.get(asked.policies.rejectHtlc(reject));
+            assertThat(asked.policies.rejectsHtlc()).isEqualTo(reject);
+            probe.awaitAssert(SOON, () -> assertThat(host.policies.rejectsHtlc()).isEqualTo(reject));
+        }
+    }
+
+    @Test
     void aPolicyIsTheSameEverywhereAndItsHostFollows() throws Exception {
         Set<ChannelRef> followed = ConcurrentHashMap.newKeySet();
         host.channels.onPolicy(followed::add);

@@ -86,7 +86,7 @@ public enum Networks {
                 TICK, SIGN_DELAY, HEARTBEAT,
                 isPrivate() ? Duration.ofMillis(100) : Duration.ofSeconds(60), Clock.systemUTC(),
                 config.fees().settings(), config.fees().clock(), config.peers().zeroConf(),
-                config.channel().zeroFeeCommitments(), config.keepForwards());
+                config.channel().zeroFeeCommitments(), config.keepForwards(), relay.rejectHtlc());
     }
 
     /** Where nobody robs us floods may fill all places, though the wallet has only its reserve. */

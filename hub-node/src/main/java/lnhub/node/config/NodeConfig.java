@@ -139,7 +139,7 @@ public record NodeConfig(
 
     /** @param requireInterceptor whether nothing is forwarded without a program that decides on it */
     public record Relay(long feeBaseMsat, long feeProportionalMillionths, int cltvExpiryDelta, long htlcMinimumMsat,
-            boolean requireInterceptor) {
+            boolean requireInterceptor, boolean rejectHtlc) {
     }
 
     public record Channel(long dustLimitSat, int reserveMillionths, int toSelfDelay, int maxAcceptedHtlcs,
@@ -351,7 +351,8 @@ public record NodeConfig(
         return new Relay(relay.integer("fee-base-msat", 0, U32), relay.integer("fee-proportional-millionths", 0, U32),
                 (int) relay.integer("cltv-expiry-delta", ForwardLimits.MIN_CLTV_EXPIRY_DELTA,
                         ForwardLimits.MAX_CLTV_EXPIRY_DELTA),
-                relay.integer("htlc-minimum-msat", 0, MAX_SAT * 1000), relay.flag("require-interceptor"));
+                relay.integer("htlc-minimum-msat", 0, MAX_SAT * 1000), relay.flag("require-interceptor"),
+                relay.flag("reject-htlc"));
     }
 
     private static Channel channel(Settings channel) {

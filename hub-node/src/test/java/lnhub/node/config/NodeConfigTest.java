@@ -38,7 +38,7 @@ class NodeConfigTest {
         assertThat(config.chain().rpcUrl()).isEqualTo(URI.create("http://127.0.0.1:18443"));
         assertThat(config.api().rpc()).isEqualTo(new InetSocketAddress("127.0.0.1", 10_009));
         assertThat(config.rgbColor()).isEqualTo(0x3399ff);
-        assertThat(config.relay()).isEqualTo(new NodeConfig.Relay(1_000, 100, 80, 1, false));
+        assertThat(config.relay()).isEqualTo(new NodeConfig.Relay(1_000, 100, 80, 1, false, false));
         assertThat(config.channel().maxAcceptedHtlcs()).isEqualTo(240);
         assertThat(config.journal().kind()).isEqualTo(JournalKind.H2);
     }

@@ -129,9 +129,12 @@ final class NodeVerbs {
 
     @Command(name = "listpeers", description = "List the connected peers.")
     static final class ListPeers extends Verb {
+        @Option(names = "--list_errors", description = "each peer's last ten errors, not only the latest")
+        private boolean allErrors;
+
         @Override
         int ask(NodeClient node) {
-            return print(node.lightning().listPeers(ListPeersRequest.getDefaultInstance()));
+            return print(node.lightning().listPeers(ListPeersRequest.newBuilder().setLatestError(!allErrors).build()));
         }
     }
 

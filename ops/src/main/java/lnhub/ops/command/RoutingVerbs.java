@@ -2,6 +2,8 @@ package lnhub.ops.command;
 
 import java.util.List;
 import java.util.Locale;
+import lnhub.ops.hubrpc.GetRejectHtlcRequest;
+import lnhub.ops.hubrpc.RejectHtlc;
 import lnhub.ops.lnrpc.ChannelGraphRequest;
 import lnhub.ops.lnrpc.FeeLimit;
 import lnhub.ops.lnrpc.FeeReportRequest;
@@ -133,16 +135,27 @@ final class RoutingVerbs {
             Long base = baseFee != null ? baseFee : baseFeeFlag;
             Integer delta = timeLockDelta != null ? timeLockDelta : timeLockDeltaFlag;
             Double rate = feeRate != null ? feeRate : feeRateFlag;
-            if (base == null || delta == null || (rate == null) == (feeRatePpm == null)) {
-                throw wrong("the base fee, the time lock delta and one of --fee_rate and --fee_rate_ppm are needed");
+            boolean hasRate = rate != null || feeRatePpm != null;
+            if (rate != null && feeRatePpm != null) {
+                throw wrong("give either --fee_rate or --fee_rate_ppm");
             }
             if ((inboundBase == null) != (inboundRate == null)) {
                 throw wrong("--inbound_base_fee_msat and --inbound_fee_rate_ppm come together");
             }
-            var request = PolicyUpdateRequest.newBuilder().setBaseFeeMsat(base).setTimeLockDelta(delta)
+            if (base == null && delta == null && !hasRate && minHtlcMsat == null && maxHtlcMsat == 0
+                    && inboundBase == null) {
+                throw wrong("give at least one value to change");
+            }
+            var request = PolicyUpdateRequest.newBuilder().setBaseFeeMsat(base == null ? 0 : base)
+                    .setTimeLockDelta(delta == null ? 0 : delta)
                     .setMaxHtlcMsat(maxHtlcMsat).setMinHtlcMsatSpecified(minHtlcMsat != null)
                     .setMinHtlcMsat(minHtlcMsat == null ? 0 : minHtlcMsat)
                     .setFeeRate(rate == null ? 0 : rate).setFeeRatePpm(feeRatePpm == null ? 0 : feeRatePpm);
+            // A whole policy goes without it, so that a process of the previous release takes that too.
+            if (base == null || delta == null || !hasRate) {
+                request.getPartialUpdateBuilder().setBaseFeeMsat(base != null).setFeeRate(hasRate)
+                        .setTimeLockDelta(delta != null);
+            }
             if (inboundBase != null) {
                 request.setInboundFee(InboundFee.newBuilder().setBaseFeeMsat(inboundBase).setFeeRatePpm(inboundRate));
             }
@@ -158,6 +171,23 @@ final class RoutingVerbs {
             var answer = node.lightning().updateChannelPolicy(request.build());
             print(answer);
             return answer.getFailedUpdatesCount() == 0 ? 0 : 1;
+        }
+    }
+
+    @Command(name = "rejecthtlc", description = "Stop or resume forwarding, in all processes.")
+    static final class RejectHtlcs extends Verb {
+        @Parameters(arity = "0..1", paramLabel = "on|off", description = "on: fail every new forward; default: show it")
+        private String state;
+
+        @Override
+        int ask(NodeClient node) {
+            if (state == null) {
+                return print(node.hub().getRejectHtlc(GetRejectHtlcRequest.getDefaultInstance()));
+            }
+            if (!state.equals("on") && !state.equals("off")) {
+                throw wrong("say on or off, got " + state);
+            }
+            return print(node.hub().setRejectHtlc(RejectHtlc.newBuilder().setRejectHtlc(state.equals("on")).build()));
         }
     }
 

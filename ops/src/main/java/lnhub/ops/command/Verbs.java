@@ -32,7 +32,7 @@ public final class Verbs {
                 new OfferVerbs.DecodeOffer(), new OfferVerbs.PayOffer(),
                 new PaymentVerbs.SendPayment(), new PaymentVerbs.TrackPayment(), new RoutingVerbs.QueryRoutes(),
                 new RouteVerbs.BuildRoute(), new RouteVerbs.SendToRoute(), new RouteVerbs.EstimateRouteFee(),
-                new RouteVerbs.UpdateChanStatus(),
+                new RouteVerbs.UpdateChanStatus(), new RoutingVerbs.RejectHtlcs(),
                 new RoutingVerbs.DescribeGraph(), new RoutingVerbs.GetNetworkInfo(), new RoutingVerbs.FeeReport(),
                 new RoutingVerbs.UpdateChanPolicy(), new FeeVerbs.Fees(), new RoutingVerbs.FwdingHistory(),
                 new BookVerbs.DeleteFwdHistory(System.in), new BookVerbs.Books(),

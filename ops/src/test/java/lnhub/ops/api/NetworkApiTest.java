@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.ManagedChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import lnhub.actors.messages.ChannelCommand;
@@ -21,6 +22,8 @@ import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.ListAliasesRequest;
 import lnhub.ops.lnrpc.ListPeersRequest;
 import lnhub.ops.lnrpc.NodeInfoRequest;
+import lnhub.ops.lnrpc.Peer;
+import lnhub.ops.lnrpc.TimestampedError;
 import lnhub.ops.service.channels.ChannelService;
 import lnhub.ops.service.graph.GraphService;
 import lnhub.ops.service.node.NodeService;
@@ -68,6 +71,7 @@ class NetworkApiTest {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         hub = new TestHub(folder);
+        TestConnection.of(STRANGER, 9735, true, 0).openIn(hub.connections);
         server = TestAccess.serve(Rpcs.of(
                 new GraphService(hub.graphQueries, new OpenStreams()),
                 new PeerService(hub.peerCalls, hub.announcement, new OpenStreams()),
@@ -85,15 +89,38 @@ class NetworkApiTest {
         hub.close();
     }
 
+    private Peer listed(Features features, int channels, boolean latestError) throws Exception {
+        var listed = LightningGrpc.newFutureStub(channel)
+                .listPeers(ListPeersRequest.newBuilder().setLatestError(latestError).build());
+        var status = new PeerCommand.Status(true, Optional.empty(), true, Optional.of(features), 2, channels);
+        hub.peer.expectMessageClass(PeerCommand.Describe.class, Duration.ofSeconds(60)).replyTo()
+                .tell(new PeerCommand.Details(status, 9_001, List.of(
+                        new PeerCommand.ReceivedError(5_999, Bytes32.ZEROES, "first"),
+                        new PeerCommand.ReceivedError(7_000, TestStates.bytes32(1), "second"))));
+        return listed.get().getPeers(0);
+    }
+
     @Test
     void aPeersFeatureBitsTakeLittleOfListPeers() throws Exception {
-        TestConnection.of(STRANGER, 9735, true, 0).openIn(hub.connections);
-        var listed = LightningGrpc.newFutureStub(channel).listPeers(ListPeersRequest.getDefaultInstance());
-        hub.peer.expectMessageClass(PeerCommand.Query.class, Duration.ofSeconds(60)).replyTo()
-                .tell(new PeerCommand.Status(true, Optional.empty(), true, Optional.of(ALL_BITS), 0, 0));
+        Peer peer = listed(ALL_BITS, 0, false);
+        assertThat(peer.containsFeatures(Features.SPLICE + 1)).isTrue();
+        assertThat(peer.getSerializedSize()).isLessThan(MAX_BYTES_PER_NODE);
+    }
 
-        assertThat(listed.get().getPeers(0).containsFeatures(Features.SPLICE + 1)).isTrue();
-        assertThat(listed.get().getSerializedSize()).isLessThan(MAX_BYTES_PER_NODE);
+    @Test
+    void flapsAreEachComingAndGoingOfAPeerWithAChannel() throws Exception {
+        assertThat(listed(Features.EMPTY, 1, false)).extracting(Peer::getFlapCount, Peer::getLastFlapNs)
+                .containsExactly(5, 9_001_000_000L);
+        assertThat(listed(Features.EMPTY, 0, false)).extracting(Peer::getFlapCount, Peer::getLastFlapNs)
+                .containsExactly(0, 0L);
+    }
+
+    @Test
+    void listPeersHasAllErrorsOrTheLatest() throws Exception {
+        assertThat(listed(Features.EMPTY, 1, false).getErrorsList()).extracting(TimestampedError::getTimestamp)
+                .containsExactly(5L, 7L);
+        assertThat(listed(Features.EMPTY, 1, true).getErrorsList()).extracting(TimestampedError::getError)
+                .containsExactly("chan_id=" + TestStates.bytes32(1).toHex() + ", err=second");
     }
 
     @Test

@@ -27,6 +27,9 @@ class RoutingVerbsTest extends VerbsFixture {
             updatechanpolicy 1000 0.0001 80 --inbound_base_fee_msat -7 --inbound_fee_rate_ppm -8 \
                 | UpdateChannelPolicy base_fee_msat: 1000 fee_rate: 0.0001 time_lock_delta: 80 global: true \
                   inbound_fee { base_fee_msat: -7 fee_rate_ppm: -8 }
+            updatechanpolicy --fee_rate_ppm 0 | UpdateChannelPolicy global: true partial_update { fee_rate: true }
+            updatechanpolicy --min_htlc_msat 5 \
+                | UpdateChannelPolicy global: true min_htlc_msat: 5 min_htlc_msat_specified: true partial_update {}
             fwdinghistory --start_time -100y --max_events 7 \
                 | ForwardingHistory start_time: 1 num_max_events: 7 peer_alias_lookup: true
             querymc               | QueryMissionControl
@@ -58,6 +61,9 @@ class RoutingVerbsTest extends VerbsFixture {
             queryroutes 02aa 5 --fee_limit_percent 3 --fee_limit 3     | either --fee_limit or --fee_limit_percent
             updatechanstatus --chan_point ab:1 --action x              | must be enable, disable or auto
             updatechanpolicy 1000 0.0001 80 --inbound_base_fee_msat -7 | come together
+            updatechanpolicy --chan_point ab:1                         | at least one value
+            updatechanpolicy --fee_rate 0.1 --fee_rate_ppm 1           | either --fee_rate or --fee_rate_ppm
+            rejecthtlc yes                                             | say on or off
             fwdinghistory --start_time soon                            | is no date
             setmccfg                                                   | say which parameter
             """)

@@ -16,7 +16,8 @@ class VerbsTest extends VerbsFixture {
             connect 02aa@127.0.0.1:9736 | ConnectPeer addr { pubkey: '02aa' host: '127.0.0.1:9736' }
             connect --perm 02aa@::1     | ConnectPeer addr { pubkey: '02aa' host: '::1' } perm: true
             disconnect 02aa             | DisconnectPeer pub_key: '02aa'
-            listpeers                   | ListPeers
+            listpeers                   | ListPeers latest_error: true
+            listpeers --list_errors     | ListPeers
             listaliases                 | ListAliases
             version                     | GetVersion
             signmessage text            | SignMessage msg: 'text'

@@ -19,6 +19,10 @@ public enum Capability {
     ANCHOR_RESOLUTIONS(3),
     /** Opening a channel with limits of its own. */
     OPEN_LIMITS(3),
+    /** Asking a peer's entity for its last errors and the time of its connection. */
+    PEER_DETAILS(3),
+    /** Rejecting all forwards by command, which a process of the previous release would ignore. */
+    REJECT_HTLC(3),
     ;
 
     private final int clusterVersion;

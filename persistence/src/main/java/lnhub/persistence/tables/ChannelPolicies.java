@@ -16,6 +16,7 @@ public final class ChannelPolicies {
             + "pinned BOOLEAN, former_ppm BIGINT, former_inbound_ppm INTEGER, former_until_ms BIGINT",
             "entity_id");
     private static final Table DISABLED = Table.of("disabled_channel", "entity_id VARCHAR(255)", "entity_id");
+    private static final Table REJECT = Table.of("reject_htlc", "id SMALLINT", "id");
     private static final String COLUMNS = TABLE.list();
 
     /**
@@ -73,6 +74,19 @@ public final class ChannelPolicies {
     /** The entity ids of the disabled channels. */
     public List<String> disabled() throws SQLException {
         return Sql.query(dataSource, "SELECT entity_id FROM disabled_channel", row -> row.getString(1));
+    }
+
+    /** Whether the node forwards nothing, over any channel. */
+    public void setRejectHtlc(boolean reject) throws SQLException {
+        Sql.transaction(dataSource, connection -> {
+            FeeRounds.outdate(connection);
+            return reject ? Sql.insertIfAbsent(connection, REJECT, 1)
+                    : Sql.update(connection, "DELETE FROM reject_htlc") > 0;
+        });
+    }
+
+    public boolean rejectsHtlc() throws SQLException {
+        return !Sql.query(dataSource, "SELECT id FROM reject_htlc", _ -> true).isEmpty();
     }
 
     private static Policy read(ResultSet row) throws SQLException {

@@ -10,10 +10,14 @@ import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
+import lnhub.ops.hubrpc.GetRejectHtlcRequest;
+import lnhub.ops.hubrpc.HubGrpc;
+import lnhub.ops.hubrpc.RejectHtlc;
 import lnhub.ops.lnrpc.ChannelFeeReport;
 import lnhub.ops.lnrpc.FeeReportRequest;
 import lnhub.ops.lnrpc.FeeReportResponse;
 import lnhub.ops.lnrpc.LightningGrpc;
+import lnhub.ops.lnrpc.PartialPolicyUpdate;
 import lnhub.ops.lnrpc.PolicyUpdateRequest;
 import lnhub.ops.lnrpc.PolicyUpdateResponse;
 import lnhub.ops.lnrpc.UpdateFailure;
@@ -28,6 +32,8 @@ import lnhub.routing.forward.RelayPolicy;
 /** The forwarding policies of our channels. */
 public final class PolicyService implements RpcService {
     private static final long MAX_FEE = 0xFFFF_FFFFL;
+    private static final PartialPolicyUpdate ALL_MARKED = PartialPolicyUpdate.newBuilder().setBaseFeeMsat(true)
+            .setFeeRate(true).setTimeLockDelta(true).build();
 
     private final PolicyCalls policies;
 
@@ -40,6 +46,8 @@ public final class PolicyService implements RpcService {
         rpcs.unary(LightningGrpc.getFeeReportMethod(), this::feeReport);
         rpcs.unary(LightningGrpc.getUpdateChannelPolicyMethod(), this::updateChannelPolicy);
         rpcs.unary(RouterGrpc.getUpdateChanStatusMethod(), this::updateChanStatus);
+        rpcs.immediate(HubGrpc.getGetRejectHtlcMethod(), this::getRejectHtlc);
+        rpcs.unary(HubGrpc.getSetRejectHtlcMethod(), this::setRejectHtlc);
     }
 
     private CompletionStage<FeeReportResponse> feeReport(FeeReportRequest request) {
@@ -86,14 +94,25 @@ public final class PolicyService implements RpcService {
                 : Math.round(request.getFeeRate() * 1_000_000);
         Refusals.check(base >= 0 && base <= MAX_FEE && ppm >= 0 && ppm <= MAX_FEE,
                 "base_fee_msat and the fee rate in millionths must be 0 to " + MAX_FEE);
-        int delta = Requests.within("time_lock_delta", Integer.toUnsignedLong(request.getTimeLockDelta()), 1, 0xFFFF);
-        return new PolicyUpdate(base, ppm, delta,
+        long delta = Integer.toUnsignedLong(request.getTimeLockDelta());
+        PartialPolicyUpdate marked = request.hasPartialUpdate() ? request.getPartialUpdate() : ALL_MARKED;
+        Requests.refuse(marked);
+        requireMarked("base_fee_msat", marked.getBaseFeeMsat() || base == 0);
+        requireMarked("fee_rate or fee_rate_ppm", marked.getFeeRate() || ppm == 0 && request.getFeeRate() == 0);
+        requireMarked("time_lock_delta", marked.getTimeLockDelta() || delta == 0);
+        return new PolicyUpdate(when(marked.getBaseFeeMsat(), base), when(marked.getFeeRate(), ppm),
+                when(marked.getTimeLockDelta(), delta)
+                        .map(blocks -> Requests.within("time_lock_delta", blocks, 1, 0xFFFF)),
                 when(request.getMinHtlcMsatSpecified(), request.getMinHtlcMsat())
                         .map(msat -> Requests.amountMsat("min_htlc_msat", 0, msat)),
                 when(request.getMaxHtlcMsat() != 0, request.getMaxHtlcMsat())
                         .map(msat -> Requests.amountMsat("max_htlc_msat", 0, msat)),
                 when(request.hasInboundFee(), request.getInboundFee())
                         .map(fee -> new InboundFee(fee.getBaseFeeMsat(), fee.getFeeRatePpm())));
+    }
+
+    private static void requireMarked(String field, boolean markedOrZero) {
+        Refusals.check(markedOrZero, field + " set but not marked in partial_update");
     }
 
     private static <T> Optional<T> when(boolean given, T value) {
@@ -107,5 +126,14 @@ public final class PolicyService implements RpcService {
                 "action must be ENABLE, DISABLE or AUTO, got " + request.getActionValue());
         return policies.announce(Requests.outPoint(request.getChanPoint()), action == ChanStatusAction.DISABLE,
                 action == ChanStatusAction.ENABLE).thenApply(_ -> UpdateChanStatusResponse.getDefaultInstance());
+    }
+
+    private RejectHtlc getRejectHtlc(GetRejectHtlcRequest request) {
+        return RejectHtlc.newBuilder().setRejectHtlc(policies.rejectsHtlc()).build();
+    }
+
+    private CompletionStage<RejectHtlc> setRejectHtlc(RejectHtlc request) {
+        Requests.refuse(request);
+        return policies.rejectHtlc(request.getRejectHtlc()).thenApply(_ -> request);
     }
 }

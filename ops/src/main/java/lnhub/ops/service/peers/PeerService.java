@@ -2,10 +2,13 @@ package lnhub.ops.service.peers;
 
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import lnhub.actors.directory.ChannelSummary;
 import lnhub.actors.directory.ShownConnection;
+import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.peer.PeerMessage;
 import lnhub.actors.peer.PeerPresence;
 import lnhub.actors.rpc.PeerCalls;
@@ -79,19 +82,30 @@ public final class PeerService implements RpcService {
     }
 
     private CompletionStage<ListPeersResponse> listPeers(ListPeersRequest request) {
-        return peers.peers().thenApply(all ->
-                ListPeersResponse.newBuilder().addAllPeers(all.stream().map(PeerService::peer).toList()).build());
+        return peers.peers().thenApply(all -> ListPeersResponse.newBuilder()
+                .addAllPeers(all.stream().map(peer -> peer(peer, request.getLatestError())).toList()).build());
     }
 
-    private static Peer peer(PeerCalls.Peer peer) {
+    private static Peer peer(PeerCalls.Peer peer, boolean latestErrorOnly) {
+        PeerCommand.Status status = peer.details().status();
         ShownConnection connection = peer.connection();
-        return Peer.newBuilder().setPubKey(connection.nodeId().toHex()).setInbound(connection.incoming())
+        var message = Peer.newBuilder().setPubKey(connection.nodeId().toHex()).setInbound(connection.incoming())
                 .setAddress(connection.remote().host() + ":" + connection.remote().port())
                 .setBytesSent(connection.bytesSent()).setBytesRecv(connection.bytesReceived())
                 .setSatSent(peer.channels().stream().mapToLong(ChannelSummary::sentMsat).sum() / 1000)
                 .setSatRecv(peer.channels().stream().mapToLong(ChannelSummary::receivedMsat).sum() / 1000)
-                .setPingTime(connection.pingNanos() / 1000).setFlapCount(peer.status().reconnects())
-                .putAllFeatures(Messages.features(peer.status().features().orElse(Features.EMPTY))).build();
+                .setPingTime(connection.pingNanos() / 1000)
+                .putAllFeatures(Messages.features(status.features().orElse(Features.EMPTY)));
+        if (status.channels() > 0) {
+            // lnd counts each coming and each going, of peers with channels. This one is connected, so it came last.
+            message.setFlapCount(Math.clamp(2L * status.reconnects() + 1, 0, Integer.MAX_VALUE))
+                    .setLastFlapNs(TimeUnit.MILLISECONDS.toNanos(peer.details().connectedAtMs()));
+        }
+        List<PeerCommand.ReceivedError> errors = peer.details().errors();
+        errors.stream().skip(latestErrorOnly ? Math.max(0, errors.size() - 1) : 0)
+                .forEach(error -> message.addErrorsBuilder().setTimestamp(error.atMs() / 1000)
+                        .setError("chan_id=" + error.channelId().toHex() + ", err=" + error.text()));
+        return message.build();
     }
 
     private CompletionStage<DisconnectPeerResponse> disconnectPeer(DisconnectPeerRequest request) {
