@@ -1,5 +1,6 @@
 package lnhub.actors.rpc;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,8 +15,11 @@ import lnhub.persistence.journal.CountedJournal;
 
 /** The node itself. */
 public final class NodeQueries {
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+
     private final ApiServices services;
     private volatile BlockTime lastBlock;
+    private volatile boolean walletCaughtUp;
 
     private record BlockTime(Tip tip, Instant time) {
     }
@@ -25,6 +29,7 @@ public final class NodeQueries {
 
     public NodeQueries(ApiServices services) {
         this.services = services;
+        awaitWallet();
     }
 
     public NodeFacts facts() {
@@ -40,8 +45,21 @@ public final class NodeQueries {
         CompletionStage<Chainside> chainside = synced.thenCombine(blockTime(tip), Chainside::new);
         return services.channels().members().summaries().thenCombine(peerCount(), (channels, peers) ->
                 chainside.thenApply(chain -> new NodeInfo(facts(), services.network().announcement().now(), tip,
-                        chain.blockTime(), chain.synced(), services.network().isSynced().getAsBoolean(), channels,
-                        peers, uris(services)))).thenCompose(info -> info);
+                        chain.blockTime(), chain.synced(), walletCaughtUp,
+                        services.network().isSynced().getAsBoolean(), channels, peers, uris(services))))
+                .thenCompose(info -> info);
+    }
+
+    /** The wallet answers nothing until it has read the chain, which can take hours: a query must not wait for it. */
+    private void awaitWallet() {
+        services.chain().wallet().leases().whenComplete((_, failure) -> {
+            if (failure == null) {
+                walletCaughtUp = true;
+            } else {
+                services.system().scheduler()
+                        .scheduleOnce(RETRY_AFTER, this::awaitWallet, services.system().executionContext());
+            }
+        });
     }
 
     /** The tip's header time, asked for once: a block is large. Unknown while the chain does not answer. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import lnhub.actors.directory.ChannelSummary;
 import lnhub.actors.peer.TestConnection;
 import lnhub.actors.rpc.PendingChannel.Stage;
@@ -142,6 +144,18 @@ class ChannelQueriesTest extends HubFixture {
         assertThat(find(pending, 1).closingTransaction()).isEmpty();
         assertThat(find(pending, 2).closingTransaction()).contains(raw);
         assertThat(find(pending, 2).closingTxid()).contains(ChainTransaction.parse(raw).txid());
+    }
+
+    @Test
+    void theNodeAnswersWhileTheWalletScansTheChain() throws Exception {
+        CompletableFuture<Void> first = new CompletableFuture<>();
+        hub.wallet.listsLeases = first;
+        NodeQueries node = new NodeQueries(hub.services);
+        assertThat(TestHub.get(node.info()).walletCaughtUp()).isFalse();
+        hub.wallet.listsLeases = CompletableFuture.completedFuture(null);
+        first.completeExceptionally(new TimeoutException());
+        hub.channel.awaitAssert(Duration.ofSeconds(60), () ->
+                assertThat(node.info().toCompletableFuture().join().walletCaughtUp()).isTrue());
     }
 
     @Test

@@ -40,6 +40,7 @@ public final class FakeWallet implements Wallet {
     volatile List<Coin> coins = List.of();
     /** When it says which coins it has: those of the moment at which it was asked. */
     volatile CompletableFuture<Void> answers = CompletableFuture.completedFuture(null);
+    volatile CompletableFuture<Void> listsLeases = CompletableFuture.completedFuture(null);
     /** When it says what it has in all. */
     volatile CompletableFuture<Void> counts = CompletableFuture.completedFuture(null);
     /** When it says that it has too little for a payment. */
@@ -205,7 +206,7 @@ public final class FakeWallet implements Wallet {
 
     @Override
     public CompletionStage<List<Lease>> leases() {
-        return CompletableFuture.completedFuture(List.copyOf(leases));
+        return listsLeases.thenApply(_ -> List.copyOf(leases));
     }
 
     @Override

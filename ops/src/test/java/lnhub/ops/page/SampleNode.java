@@ -76,7 +76,7 @@ public final class SampleNode {
                 ChannelPolicy.DEFAULT, Clock.systemUTC());
         return new NodeInfo(facts, new AnnouncementFields("sample", 0x3399ff, List.of()), new Tip(110, HASH), TIME,
                 synced,
-                true, List.of(), 1, List.of());
+                true, true, List.of(), 1, List.of());
     }
 
     /** Number 0 is {@link #SCID}. Number 999 has a balance of eleven digits, and every fifth is offline. */

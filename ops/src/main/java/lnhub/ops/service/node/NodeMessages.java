@@ -34,6 +34,7 @@ public final class NodeMessages {
                 .setBlockHeight(info.blockHeight()).setBlockHash(Messages.txid(info.tip().hash()))
                 .setBestHeaderTimestamp(info.blockTime().getEpochSecond())
                 .setSyncedToChain(info.syncedToChain()).setSyncedToGraph(info.syncedToGraph())
+                .setWalletSynced(info.syncedToChain() && info.walletCaughtUp())
                 .setTestnet(facts.networkName().startsWith("testnet"))
                 .addChains(Chain.newBuilder().setChain("bitcoin").setNetwork(facts.networkName()))
                 .addAllUris(info.uris()).putAllFeatures(Messages.features(facts.features()))
