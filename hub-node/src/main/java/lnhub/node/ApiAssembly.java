@@ -2,8 +2,6 @@ package lnhub.node;
 
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
-import lnhub.actors.api.PsbtApi;
-import lnhub.actors.api.TransactionApi;
 import lnhub.actors.books.BookCalls;
 import lnhub.actors.fees.FeeCalls;
 import lnhub.actors.funding.FundingAddresses;
@@ -18,10 +16,12 @@ import lnhub.actors.rpc.BlockQueries;
 import lnhub.actors.rpc.ChainNotifier;
 import lnhub.actors.rpc.ChannelQueries;
 import lnhub.actors.rpc.CloseCalls;
+import lnhub.actors.rpc.FeeBumps;
 import lnhub.actors.rpc.GraphQueries;
 import lnhub.actors.rpc.HistoryQueries;
 import lnhub.actors.rpc.InterceptorCalls;
 import lnhub.actors.rpc.InvoiceCalls;
+import lnhub.actors.rpc.JointPayment;
 import lnhub.actors.rpc.MemberQueries;
 import lnhub.actors.rpc.Musig2Sessions;
 import lnhub.actors.rpc.NodeQueries;
@@ -32,7 +32,7 @@ import lnhub.actors.rpc.ProcessFigures;
 import lnhub.actors.rpc.RouteQueries;
 import lnhub.actors.rpc.SignerCalls;
 import lnhub.actors.rpc.TransactionCalls;
-import lnhub.actors.rpc.WalletCalls;
+import lnhub.actors.rpc.TransactionQueries;
 import lnhub.actors.rpc.WalletQueries;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.tower.TowerCalls;
@@ -69,6 +69,7 @@ import lnhub.ops.service.router.RouteService;
 import lnhub.ops.service.signer.Musig2Service;
 import lnhub.ops.service.signer.SignerService;
 import lnhub.ops.service.wallet.PsbtService;
+import lnhub.ops.service.wallet.TransactionHistoryService;
 import lnhub.ops.service.wallet.TransactionService;
 import lnhub.ops.service.wallet.WalletService;
 import lnhub.ops.service.watchtowers.WatchtowerService;
@@ -95,19 +96,18 @@ final class ApiAssembly implements AutoCloseable {
 
         FundingAddresses addresses = new FundingAddresses();
         WalletQueries wallet = new WalletQueries(node);
-        WalletCalls walletCalls = new WalletCalls(node, addresses);
-        PsbtApi psbts = new PsbtCalls(node);
-        TransactionApi transactions = new TransactionCalls(node, wallet, psbts, addresses);
-        Feerates feerates = new Feerates(wallet);
-        new ReserveCpfp(node, transactions).start();
+        PsbtCalls psbts = new PsbtCalls(node);
+        FeeBumps bumps = new FeeBumps(node);
+        Feerates feerates = new Feerates(node.chain().view());
+        new ReserveCpfp(node, bumps).start();
 
         InvoiceCalls invoices = new InvoiceCalls(node, actors.nodeInvoices(), actors.ledger());
         PaymentCalls payments = new PaymentCalls(node, actors.nodePayments(), actors.entrances());
         actors.startFeeEngine();
 
         metrics = new HubMetrics(new MetricSources(figures::now, figures::claims, feerates::minimum,
-                walletCalls::balance, members::list, towers::stats, process.databaseChecks()));
-        PageSources page = new PageSources(new PageSources.Node(nodeQueries::info, members::list, walletCalls::balance,
+                wallet::balance, members::list, towers::stats, process.databaseChecks()));
+        PageSources page = new PageSources(new PageSources.Node(nodeQueries::info, members::list, wallet::balance,
                 channels::open, channels::pending, towers::stats),
                 new PageSources.Graph(aliases::peerAliases, policies::feeRates, graph::channel),
                 new PageSources.Forwards(history::htlcs, history::latest, history::failures),
@@ -123,8 +123,10 @@ final class ApiAssembly implements AutoCloseable {
                 new BackupService(backups, streams),
                 new FundingService(new FundingCalls(node, psbts, addresses),
                         node.channels().acceptors(), feerates, streams),
-                new WalletService(wallet, walletCalls, feerates),
-                new TransactionService(wallet, walletCalls, transactions, feerates, streams),
+                new WalletService(wallet, feerates),
+                new TransactionService(new TransactionCalls(node, addresses), new JointPayment(node, psbts, addresses),
+                        bumps, feerates),
+                new TransactionHistoryService(new TransactionQueries(node), streams),
                 new PsbtService(psbts, feerates),
                 new ChainService(new BlockQueries(node), new ChainNotifier(node), streams),
                 new InvoiceService(invoices, actors.nodeInvoices(), actors.ledger(), streams),

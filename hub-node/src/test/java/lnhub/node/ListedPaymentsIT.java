@@ -13,8 +13,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import lnhub.actors.api.WalletApi;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.rpc.TransactionQueries;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.demo.RpcChain;
 import lnhub.node.sandbox.processes.BitcoindBinary;
@@ -127,7 +127,7 @@ class ListedPaymentsIT {
     void theLatestAreListedWhereThereAreMoreThanAnAnswerHolds() throws Exception {
         start("seed");
         // With the reward and the first payment the answer is full.
-        listEarlierOnes(WalletApi.MAX_TRANSACTIONS - 2);
+        listEarlierOnes(TransactionQueries.MAX_PAGE - 2);
         String first = pay();
         assertThat(listed().getFirst()).as("the last that fits").isEqualTo(first);
         chain.mine(1, PAYEE);

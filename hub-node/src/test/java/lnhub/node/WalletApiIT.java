@@ -405,6 +405,7 @@ class WalletApiIT {
                         () -> lightning.listUnspent(utxos.toBuilder().setMinConfs(2).build())),
                 row("the wallet has only that one",
                         () -> lightning.listUnspent(utxos.toBuilder().setAccount("x").build())),
+                row("must be 1 to 1008", () -> wallet.estimateFee(EstimateFeeRequest.getDefaultInstance())),
                 row("end_height must be 0 or more, or -1",
                         () -> transactions(GetTransactionsRequest.newBuilder().setEndHeight(-2))),
                 row("INVALID_ARGUMENT: key_family 6 is refused",

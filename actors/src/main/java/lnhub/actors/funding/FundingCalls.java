@@ -11,10 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Subscription;
-import lnhub.actors.api.TransactionApi;
 import lnhub.actors.api.Updates;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.ChosenFeerate;
@@ -54,7 +52,7 @@ public final class FundingCalls {
     public record Outside(Bytes32 id, Optional<Bytes> begun, boolean publish) {
     }
 
-    public FundingCalls(ApiServices services, PsbtApi psbts, FundingAddresses addresses) {
+    public FundingCalls(ApiServices services, PsbtCalls psbts, FundingAddresses addresses) {
         this.addresses = addresses;
         this.services = services;
         this.funding = new SharedFunding(services, psbts);
@@ -78,7 +76,7 @@ public final class FundingCalls {
         channels.forEach(channel -> channel.checkShared(services));
         ChosenFeerate.check(request.feeratePerKw(), services.chain().view());
         ChosenFeerate.checkKnown(request.feeratePerKw(), services.chain().view());
-        Refusals.within("the length of the label", request.label().length(), 0, TransactionApi.MAX_LABEL);
+        Refusals.within("the length of the label", request.label().length(), 0, Refusals.MAX_LABEL);
         if (underWay.incrementAndGet() > MOST_AT_A_TIME) {
             underWay.decrementAndGet();
             throw new Refused(Refused.Code.RESOURCE_EXHAUSTED, MOST_AT_A_TIME + " batches are being opened already");

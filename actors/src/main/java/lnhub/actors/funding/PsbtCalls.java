@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.PsbtApi;
-import lnhub.actors.api.WalletApi.Coin;
 import lnhub.actors.chain.FreeUtxos;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.SpendingLimits;
+import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.AwakeChannels;
@@ -29,8 +29,11 @@ import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
-/** Completes transactions of programs with coins of the wallet, and signs them. */
-public final class PsbtCalls implements PsbtApi {
+/** Funds PSBTs (BIP 174) with the wallet's UTXOs, leases those, and signs. Nothing here publishes anything. */
+public final class PsbtCalls {
+    public static final int USUAL_LEASE_S = 600;
+    /** A leased UTXO does not pay for force closes, so a lease is short. */
+    private static final int LONGEST_LEASE_S = 3_600;
     /** Each time somebody else has got one of the coins first. */
     private static final int MOST_ATTEMPTS = 20;
 
@@ -38,6 +41,59 @@ public final class PsbtCalls implements PsbtApi {
     /** Done when the last request to pay has its coins. */
     private final AtomicReference<CompletableFuture<Void>> last =
             new AtomicReference<>(CompletableFuture.completedFuture(null));
+
+    /** What is to be paid, and with what. */
+    public sealed interface Template {
+
+        /** @param psbt its inputs, if it has any, are free UTXOs of the wallet, and all that pay */
+        record Whole(Bytes psbt) implements Template {
+        }
+
+        /** The same for our part of a splice, where peers want a taproot input to pay as much as a P2WPKH one. */
+        record Contribution(Bytes psbt) implements Template {
+        }
+
+        /** The same. @param amountsSat by address */
+        record Payments(List<OutPoint> inputs, Map<String, Long> amountsSat) implements Template {
+        }
+
+        /**
+         * @param psbt   its inputs are others' or leased already; the wallet adds what they lack
+         * @param change the output that gets what is left; -1: a new one
+         */
+        record Begun(Bytes psbt, int change) implements Template {
+        }
+    }
+
+    /**
+     * @param leastConfirmations of the UTXOs that are added
+     * @param maxFeeRatio        how much of what is paid the fee may be; 0: any. Only for {@link Template.Begun}
+     * @param name               under which the UTXOs are leased
+     */
+    public record Fund(Template template, int feeratePerKw, int leastConfirmations, double maxFeeRatio,
+            Bytes32 name, long leaseSeconds) {
+    }
+
+    /** @param change the index of the change output, or -1. @param leased the inputs that were added */
+    public record Funded(Bytes psbt, int change, List<Leased> leased) {
+        public List<OutPoint> outPoints() {
+            return leased.stream().map(each -> each.utxo.outPoint()).toList();
+        }
+
+        public long leasedSat() {
+            return leased.stream().mapToLong(each -> each.utxo.amountSat()).sum();
+        }
+    }
+
+    public record Leased(Wallet.Lease lease, Unspent utxo) {
+    }
+
+    /** @param inputs those that were signed now */
+    public record Signed(Psbt psbt, List<Integer> inputs) {
+    }
+
+    public record Finalized(Bytes psbt, Bytes transaction) {
+    }
 
     /** What the wallet has at one moment. */
     private record Purse(List<Wallet.Coin> coins, Wallet.Balance balance) {
@@ -58,7 +114,7 @@ public final class PsbtCalls implements PsbtApi {
 
     // --- coins for programs ---
 
-    @Override
+    /** @return the expiry, in seconds since 1970 */
     public CompletionStage<Long> lease(Bytes32 name, OutPoint coin, long seconds) {
         Refusals.check(!name.equals(Bytes32.ZEROES), "id must be 32 random bytes");
         long untilS = until(seconds);
@@ -75,7 +131,6 @@ public final class PsbtCalls implements PsbtApi {
         });
     }
 
-    @Override
     public CompletionStage<Void> endLease(Bytes32 name, OutPoint coin) {
         return Refusals.ofWallet(wallet().leases()).thenCompose(leases -> {
             if (leases.stream().noneMatch(lease -> lease.name().equals(name) && lease.coin().equals(coin))) {
@@ -85,23 +140,18 @@ public final class PsbtCalls implements PsbtApi {
         });
     }
 
-    @Override
-    public CompletionStage<List<LeasedCoin>> leases() {
+    public CompletionStage<List<Leased>> leases() {
         return Refusals.ofWallet(wallet().leases().thenCombine(wallet().utxos(), (leases, coins) -> {
             Map<OutPoint, Wallet.Coin> known = new HashMap<>();
             coins.forEach(coin -> known.put(coin.output().outPoint(), coin));
-            return leases.stream().filter(lease -> known.containsKey(lease.coin())).map(lease -> {
-                Wallet.Coin coin = known.get(lease.coin());
-                return new LeasedCoin(lease.name(), lease.coin(), coin.output().amountSat(),
-                        coin.output().scriptPubkey(), lease.untilS());
-            }).toList();
+            return leases.stream().filter(lease -> known.containsKey(lease.coin()))
+                    .map(lease -> new Leased(lease, known.get(lease.coin()).output())).toList();
         }));
     }
 
     // --- paying ---
 
     /** One at a time: most programs lease under the same name, which does not keep them from each other's coins. */
-    @Override
     public CompletionStage<Funded> fund(Fund request) {
         ChosenFeerate.check(OptionalInt.of(request.feeratePerKw()), services.chain().view());
         PsbtTemplate template = PsbtTemplate.read(request, wallet()::scriptOf);
@@ -120,9 +170,9 @@ public final class PsbtCalls implements PsbtApi {
             PsbtTemplate.Plan plan = template.plan(purse.coins, purse.coins.stream()
                     .filter(coin -> !coin.locked() && !taken.contains(coin.output().outPoint())
                             && coin.output().confirmations() >= Math.max(1, request.leastConfirmations()))
-                    .map(PsbtCalls::shown).toList());
+                    .map(Wallet.Coin::output).toList());
             requireReserve(plan, purse, 0);
-            List<OutPoint> coins = plan.coins().stream().map(Coin::outPoint).toList();
+            List<OutPoint> coins = plan.coins().stream().map(Unspent::outPoint).toList();
             return changeScript(plan).thenCompose(script -> coins.isEmpty()
                     ? CompletableFuture.completedFuture(funded(request, plan, script, untilS))
                     : Refusals.ofWallet(wallet().lease(request.name(), coins, untilS)).thenCompose(others -> {
@@ -145,16 +195,11 @@ public final class PsbtCalls implements PsbtApi {
 
     /** Once more when the coins are leased: until then another payment may have counted on them for the reserve. */
     private CompletionStage<Void> reserveIsLeft(Bytes32 name, PsbtTemplate.Plan plan) {
-        long leasedSat = plan.coins().stream().mapToLong(Coin::amountSat).sum();
+        long leasedSat = plan.coins().stream().mapToLong(Unspent::amountSat).sum();
         return purse().thenAccept(now -> requireReserve(plan, now, leasedSat)).exceptionallyCompose(failure ->
-                wallet().endLease(name, plan.coins().stream().map(Coin::outPoint).toList())
+                wallet().endLease(name, plan.coins().stream().map(Unspent::outPoint).toList())
                         .handle((free, late) -> null)
                         .thenCompose(free -> CompletableFuture.failedFuture(StageFailure.cause(failure))));
-    }
-
-    private static Coin shown(Wallet.Coin coin) {
-        return new Coin(coin.output().outPoint(), coin.output().amountSat(), coin.output().scriptPubkey(),
-                coin.address(), coin.output().confirmations());
     }
 
     /**
@@ -164,11 +209,11 @@ public final class PsbtCalls implements PsbtApi {
      */
     private static void requireReserve(PsbtTemplate.Plan plan, Purse purse, long leasedSat) {
         Wallet.Balance balance = purse.balance;
-        Set<OutPoint> taken = Set.copyOf(plan.coins().stream().map(Coin::outPoint).toList());
+        Set<OutPoint> taken = Set.copyOf(plan.coins().stream().map(Unspent::outPoint).toList());
         FreeUtxos free = FreeUtxos.of(purse.coins);
         long uncountedSat = new FreeUtxos(free.all().stream().filter(utxo -> !taken.contains(utxo.outPoint())).toList())
                 .uncountedSat();
-        long takenSat = plan.coins().stream().mapToLong(Coin::amountSat).sum();
+        long takenSat = plan.coins().stream().mapToLong(Unspent::amountSat).sum();
         // An output of the template may be anybody's.
         long spentSat = plan.change() == PsbtTemplate.NO_CHANGE ? takenSat - plan.changeSat() : takenSat;
         long spendableSat = balance.confirmedSat() + leasedSat - uncountedSat - balance.feeReserveSat();
@@ -193,41 +238,35 @@ public final class PsbtCalls implements PsbtApi {
     private static Funded funded(Fund request, PsbtTemplate.Plan plan, Optional<Bytes> script, long untilS) {
         Psbt psbt = PsbtTemplate.withChange(plan, script);
         return new Funded(psbt.encode(), script.isPresent() ? psbt.transaction().outputs().size() - 1 : plan.change(),
-                plan.coins().stream().map(coin -> new LeasedCoin(request.name(), coin.outPoint(), coin.amountSat(),
-                        coin.scriptPubkey(), untilS)).toList());
+                plan.coins().stream().map(utxo ->
+                        new Leased(new Wallet.Lease(request.name(), utxo.outPoint(), untilS), utxo)).toList());
     }
 
     // --- signing ---
 
-    @Override
+    /** Signs the wallet's inputs. Refused for a UTXO that is locked for a channel or for fees. */
     public CompletionStage<Signed> sign(Bytes raw) {
         Psbt psbt = PsbtTemplate.parse(raw);
         for (int i = 0; i < psbt.transaction().inputs().size(); i++) {
             Refusals.check(psbt.spent(i).isPresent(), "input (index=" + i + ") doesn't specify any UTXO info");
         }
-        return signed(psbt, new ArrayList<>()).thenApply(done -> new Signed(done.psbt.encode(), done.inputs));
+        return signed(psbt);
     }
 
-    @Override
-    public CompletionStage<Finalised> finalise(Bytes raw) {
+    /** Signs, and extracts the transaction: all others must have signed. */
+    public CompletionStage<Finalized> finalizePsbt(Bytes raw) {
         Psbt psbt = PsbtTemplate.parse(raw);
         int inputs = psbt.transaction().inputs().size();
         Refusals.within("the number of inputs", inputs, 1, Integer.MAX_VALUE);
-        boolean complete = true;
-        for (int i = 0; i < inputs; i++) {
-            complete &= psbt.isFinal(i);
-        }
-        Refusals.check(!complete, "PSBT is already fully signed");
-        return signed(psbt, new ArrayList<>()).thenApply(signed -> {
+        Refusals.check(!IntStream.range(0, inputs).allMatch(psbt::isFinal), "PSBT is already fully signed");
+        return signed(psbt).thenApply(signed -> {
             Psbt done = signed.psbt.finalised();
-            return new Finalised(done.encode(), Refusals.read("the PSBT", done, Psbt::extract));
+            return new Finalized(done.encode(), Refusals.read("the PSBT", done, Psbt::extract));
         });
     }
 
-    private record Work(Psbt psbt, List<Integer> inputs) {
-    }
-
-    private CompletionStage<Work> signed(Psbt psbt, List<Integer> ours) {
+    private CompletionStage<Signed> signed(Psbt psbt) {
+        List<Integer> ours = new ArrayList<>();
         return Refusals.ofWallet(wallet().utxos().thenCombine(wallet().leases(), (coins, leases) -> {
             Set<OutPoint> leased = new HashSet<>();
             leases.forEach(lease -> leased.add(lease.coin()));
@@ -244,9 +283,9 @@ public final class PsbtCalls implements PsbtApi {
                 }
             }
             return told;
-        })).thenCompose(told -> ours.isEmpty() ? CompletableFuture.completedFuture(new Work(told, ours))
+        })).thenCompose(told -> ours.isEmpty() ? CompletableFuture.completedFuture(new Signed(told, ours))
                 : Refusals.ofWallet(wallet().signFeeInputs(told.toSign(ours), Optional.empty()))
-                        .thenApply(transaction -> new Work(told.withSignatures(ours, transaction), ours)));
+                        .thenApply(transaction -> new Signed(told.withSignatures(ours, transaction), ours)));
     }
 
     private static void requireSignable(Psbt psbt, int input, boolean free) {

@@ -6,14 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import lnhub.actors.api.PsbtApi.Fund;
-import lnhub.actors.api.PsbtApi.Template;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.WalletApi.Coin;
-import lnhub.actors.api.WalletApi.Cost;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.SpendingLimits;
+import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.funding.PsbtCalls.Fund;
+import lnhub.actors.funding.PsbtCalls.Template;
 import lnhub.actors.services.Refusals;
 import lnhub.actors.services.SpendingCost;
 import lnhub.protocol.psbt.Psbt;
@@ -38,7 +37,7 @@ public final class PsbtTemplate {
     private final int change;
 
     /** @param coins that are added, or that the template names itself */
-    record Plan(Psbt psbt, List<Coin> coins, long feeSat, long changeSat, int change) {
+    record Plan(Psbt psbt, List<Unspent> coins, long feeSat, long changeSat, int change) {
     }
 
     private PsbtTemplate(Fund request, Psbt psbt, boolean begun, int change) {
@@ -88,7 +87,7 @@ public final class PsbtTemplate {
      * @param free those of them that may be taken
      * @throws lnhub.actors.api.Refused when they do not suffice, or the fee would take all that is moved
      */
-    Plan plan(List<Wallet.Coin> all, List<Coin> free) {
+    Plan plan(List<Wallet.Coin> all, List<Unspent> free) {
         IntPredicate wouldDo = perKw -> {
             try {
                 return isWorthItsFee(plan(all, free, perKw));
@@ -121,7 +120,7 @@ public final class PsbtTemplate {
         return psbt.transaction().outputs().stream().map(output -> output.scriptPubkey().length()).toList();
     }
 
-    private Plan plan(List<Wallet.Coin> all, List<Coin> free, int feeratePerKw) {
+    private Plan plan(List<Wallet.Coin> all, List<Unspent> free, int feeratePerKw) {
         Map<OutPoint, TransactionOutput> known = new HashMap<>();
         all.forEach(coin -> known.put(coin.output().outPoint(),
                 new TransactionOutput(coin.output().amountSat(), coin.output().scriptPubkey())));
@@ -159,20 +158,20 @@ public final class PsbtTemplate {
         return SpendingLimits.inputWeight(script);
     }
 
-    private boolean spends(Coin coin) {
+    private boolean spends(Unspent coin) {
         return psbt.transaction().inputs().stream().anyMatch(input -> input.outPoint().equals(coin.outPoint()));
     }
 
     /** Or somebody else could get them meanwhile. */
-    private void requireNotFree(List<Coin> free) {
+    private void requireNotFree(List<Unspent> free) {
         free.stream().filter(this::spends).findFirst().ifPresent(coin -> {
             throw Refusals.precondition("coin " + coin.outPoint().txid().reversed() + ":" + coin.outPoint().index()
                     + " of the template must be leased first");
         });
     }
 
-    private Plan exactly(Psbt told, List<Coin> free, SpendingCost cost) {
-        List<Coin> named = free.stream().filter(this::spends).toList();
+    private Plan exactly(Psbt told, List<Unspent> free, SpendingCost cost) {
+        List<Unspent> named = free.stream().filter(this::spends).toList();
         List<UnsignedTransaction.Input> inputs = psbt.transaction().inputs();
         for (int i = 0; i < inputs.size(); i++) {
             OutPoint wanted = inputs.get(i).outPoint();
@@ -182,24 +181,24 @@ public final class PsbtTemplate {
         }
         Refusals.check(named.size() == inputs.size(), "an input is there twice");
         cost.requireEnough(named);
-        Cost fee = cost.of(named);
-        return new Plan(told, named, fee.feeSat(), cost.leftSat(named) - fee.feeSat(), NO_CHANGE);
+        long feeSat = cost.feeWithChangeSat(named);
+        return new Plan(told, named, feeSat, cost.leftSat(named) - feeSat, NO_CHANGE);
     }
 
-    private Plan plan(Psbt told, List<Coin> free, SpendingCost cost) {
-        List<Coin> chosen = cost.choose(free);
-        Cost fee = change == NO_CHANGE ? cost.of(chosen) : cost.withoutChange(chosen);
+    private Plan plan(Psbt told, List<Unspent> free, SpendingCost cost) {
+        List<Unspent> chosen = cost.choose(free);
+        long feeSat = change == NO_CHANGE ? cost.feeWithChangeSat(chosen) : cost.feeWithoutChangeSat(chosen);
         if (begun && request.maxFeeRatio() > 0
-                && fee.feeSat() > request.maxFeeRatio() * psbt.transaction().outputSat()) {
-            throw Refusals.precondition("a fee of " + fee.feeSat() + " sat is more than the part of what is paid that"
+                && feeSat > request.maxFeeRatio() * psbt.transaction().outputSat()) {
+            throw Refusals.precondition("a fee of " + feeSat + " sat is more than the part of what is paid that"
                     + " max_fee_ratio allows");
         }
         Psbt funded = told;
-        for (Coin coin : chosen) {
+        for (Unspent coin : chosen) {
             funded = funded.spending(coin.outPoint(), REPLACEABLE,
                     new TransactionOutput(coin.amountSat(), coin.scriptPubkey()));
         }
-        return new Plan(funded, chosen, fee.feeSat(), cost.leftSat(chosen) - fee.feeSat(), change);
+        return new Plan(funded, chosen, feeSat, cost.leftSat(chosen) - feeSat, change);
     }
 
     /** @param script where the wallet gets what is left, if no output of the template does */

@@ -6,7 +6,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.PsbtApi;
 import lnhub.actors.chain.UnacceptableTransaction;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
@@ -28,13 +27,13 @@ final class SharedFunding {
     private static final int VERSION = 2;
 
     private final ApiServices services;
-    private final PsbtApi psbts;
+    private final PsbtCalls psbts;
 
     /** @param channels their outputs, in the order in which they were asked for */
     record Made(Bytes32 name, FundedTransaction transaction, List<OutPoint> channels) {
     }
 
-    SharedFunding(ApiServices services, PsbtApi psbts) {
+    SharedFunding(ApiServices services, PsbtCalls psbts) {
         this.services = services;
         this.psbts = psbts;
     }
@@ -46,8 +45,8 @@ final class SharedFunding {
     CompletionStage<Made> make(List<TransactionOutput> channels, int feeratePerKw, int leastConfirmations) {
         Bytes32 name = Hashes.sha256(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
         Psbt template = Psbt.of(new UnsignedTransaction(VERSION, List.of(), channels, 0));
-        PsbtApi.Fund wanted = new PsbtApi.Fund(new PsbtApi.Template.Whole(template.encode()), feeratePerKw,
-                leastConfirmations, 0, name, PsbtApi.USUAL_LEASE_S);
+        PsbtCalls.Fund wanted = new PsbtCalls.Fund(new PsbtCalls.Template.Whole(template.encode()), feeratePerKw,
+                leastConfirmations, 0, name, PsbtCalls.USUAL_LEASE_S);
         return ExpectedChannels.count(services, channels.size(), () -> psbts.fund(wanted)).thenCompose(funded ->
                 sign(name, funded, channels).exceptionallyCompose(failure -> {
                     endLease(name, funded);
@@ -55,26 +54,25 @@ final class SharedFunding {
                 }));
     }
 
-    private CompletionStage<Made> sign(Bytes32 name, PsbtApi.Funded funded, List<TransactionOutput> channels) {
-        return psbts.finalise(funded.psbt()).thenCompose(signed ->
+    private CompletionStage<Made> sign(Bytes32 name, PsbtCalls.Funded funded, List<TransactionOutput> channels) {
+        return psbts.finalizePsbt(funded.psbt()).thenCompose(signed ->
                 services.chain().blocks().refusal(signed.transaction()).thenCompose(refused -> {
                     refused.ifPresent(why -> {
                         throw Refusals.precondition(new UnacceptableTransaction(why).getMessage());
                     });
                     ChainTransaction tx = ChainTransaction.parse(signed.transaction());
                     List<OutPoint> places = channels.stream().map(tx.outputs()::indexOf).map(tx::outPoint).toList();
-                    long paidSat = funded.leased().stream().mapToLong(PsbtApi.LeasedCoin::amountSat).sum();
                     FundedTransaction made = new FundedTransaction(signed.transaction(), tx.txid(),
                             places.getLast().index(),
-                            paidSat - tx.outputs().stream().mapToLong(TransactionOutput::amountSat).sum());
+                            funded.leasedSat() - tx.outputs().stream().mapToLong(TransactionOutput::amountSat).sum());
                     // What is leased, too, the wallet would still sign for programs.
                     return wallet().keep(name, made).thenCompose(kept -> endLease(name, funded))
                             .thenApply(kept -> new Made(name, made, places));
                 }));
     }
 
-    private CompletionStage<Void> endLease(Bytes32 name, PsbtApi.Funded funded) {
-        return wallet().endLease(name, funded.leased().stream().map(PsbtApi.LeasedCoin::outPoint).toList());
+    private CompletionStage<Void> endLease(Bytes32 name, PsbtCalls.Funded funded) {
+        return wallet().endLease(name, funded.outPoints());
     }
 
     /** It will never be published: nobody but the caller has it. */

@@ -15,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.Refused;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.PaymentName;
@@ -79,7 +78,7 @@ public final class SpliceCalls {
     public record Result(Splices.Receipt receipt, List<String> warnings) {
     }
 
-    public SpliceCalls(ApiServices services, PsbtApi psbts) {
+    public SpliceCalls(ApiServices services, PsbtCalls psbts) {
         this.services = services;
         this.wallet = new SpliceInputs(services, psbts);
     }

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.PsbtApi;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.channel.SpliceLeases;
 import lnhub.actors.services.ApiServices;
@@ -30,9 +29,9 @@ final class SpliceInputs {
     private static final int MAX_PREV_TX_BYTES = 200_000;
 
     private final ApiServices services;
-    private final PsbtApi psbts;
+    private final PsbtCalls psbts;
 
-    SpliceInputs(ApiServices services, PsbtApi psbts) {
+    SpliceInputs(ApiServices services, PsbtCalls psbts) {
         this.services = services;
         this.psbts = psbts;
     }
@@ -46,9 +45,9 @@ final class SpliceInputs {
         Bytes script = channel.funding().output().scriptPubkey();
         Psbt template = PsbtTemplate.paying(
                 List.of(new TransactionOutput(amountSat + SplicePlan.sharedInputFeeSat(feeratePerKw), script)));
-        return psbts.fund(new PsbtApi.Fund(new PsbtApi.Template.Contribution(template.encode()), feeratePerKw, 1, 0,
-                name, PsbtApi.USUAL_LEASE_S)).thenCompose(funded -> {
-                    List<OutPoint> utxos = funded.leased().stream().map(PsbtApi.LeasedCoin::outPoint).toList();
+        return psbts.fund(new PsbtCalls.Fund(new PsbtCalls.Template.Contribution(template.encode()), feeratePerKw,
+                1, 0, name, PsbtCalls.USUAL_LEASE_S)).thenCompose(funded -> {
+                    List<OutPoint> utxos = funded.outPoints();
                     List<TransactionOutput> change = Psbt.parse(funded.psbt()).transaction().outputs().stream()
                             .filter(output -> !output.scriptPubkey().equals(script))
                             .filter(output -> output.amountSat() >= channel.params().local().dustLimitSat()).toList();

@@ -13,10 +13,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.Reconciler;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.TransactionApi;
+import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.forward.NodeChannels;
+import lnhub.actors.rpc.FeeBumps;
 import lnhub.actors.services.ApiServices;
 import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.transactions.OutPoint;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Claims spend only confirmed UTXOs, and a payment of the wallet may have turned the reserve into unconfirmed change.
  * While a force close needs the reserve, such payments are bumped by CPFP, as {@code hub wallet bumpfee} would.
  */
-public record ReserveCpfp(ApiServices services, TransactionApi transactions) {
+public record ReserveCpfp(ApiServices services, FeeBumps bumps) {
     private static final Logger LOG = LoggerFactory.getLogger(ReserveCpfp.class);
     private static final Duration CHECK_EVERY = Duration.ofSeconds(15);
     private static final int TARGET_BLOCKS = 2;
@@ -72,8 +73,10 @@ public record ReserveCpfp(ApiServices services, TransactionApi transactions) {
 
     /** A payment that pays the estimate, by itself or with a child, is refused: so this may repeat on any process. */
     private CompletionStage<Void> bumpAll(List<OutPoint> change) {
-        return CompletableFuture.allOf(change.stream().map(utxo -> transactions.raiseFee(new TransactionApi.RaiseFee(
-                utxo, OptionalInt.empty(), OptionalInt.of(TARGET_BLOCKS), OptionalLong.empty()))
+        ChainView view = services.chain().view();
+        OptionalInt feerate = view.lacksFeeRates() ? OptionalInt.empty()
+                : OptionalInt.of(view.feerateWithin(TARGET_BLOCKS));
+        return CompletableFuture.allOf(change.stream().map(utxo -> bumps.bumpFee(utxo, feerate, OptionalLong.empty())
                 .handle((child, refused) -> {
                     if (refused == null) {
                         LOG.warn("a force close needs the reserve: payment {} is bumped by {}", utxo.txid().reversed(),

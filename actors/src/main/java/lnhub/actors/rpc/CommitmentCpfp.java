@@ -22,7 +22,7 @@ record CommitmentCpfp(int version, long weight, long feeSat) {
 
     static CommitmentCpfp of(OnChain state, Bytes commitment) {
         ChainTransaction parsed = ChainTransaction.parse(commitment);
-        return new CommitmentCpfp(parsed.version(), TransactionCalls.weight(commitment),
+        return new CommitmentCpfp(parsed.version(), FeeBumps.weight(commitment),
                 state.funded().funding().capacitySat()
                         - parsed.outputs().stream().mapToLong(TransactionOutput::amountSat).sum());
     }

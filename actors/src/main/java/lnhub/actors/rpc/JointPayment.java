@@ -12,17 +12,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import lnhub.actors.api.PsbtApi;
-import lnhub.actors.api.PsbtApi.Fund;
-import lnhub.actors.api.PsbtApi.Funded;
-import lnhub.actors.api.PsbtApi.LeasedCoin;
-import lnhub.actors.api.PsbtApi.Template;
-import lnhub.actors.api.TransactionApi.SendMany;
-import lnhub.actors.api.TransactionApi.SendOutputs;
 import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.UnacceptableTransaction;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.funding.FundingAddresses;
+import lnhub.actors.funding.PsbtCalls;
+import lnhub.actors.funding.PsbtCalls.Fund;
+import lnhub.actors.funding.PsbtCalls.Funded;
+import lnhub.actors.funding.PsbtCalls.Template;
 import lnhub.actors.funding.PsbtTemplate;
 import lnhub.actors.funding.UnpublishedFunding;
 import lnhub.actors.services.ApiServices;
@@ -30,7 +27,6 @@ import lnhub.actors.services.ChosenFeerate;
 import lnhub.actors.services.Errand;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -39,20 +35,30 @@ import lnhub.protocol.units.Bytes32;
  * One transaction that pays several: coins are leased for it, it is signed, and then the wallet has it to publish.
  * Whatever ends before that has paid nothing, and the lease ends by itself.
  */
-final class JointPayment {
+public final class JointPayment {
     private final ApiServices services;
-    private final PsbtApi psbts;
+    private final PsbtCalls psbts;
     private final FundingAddresses addresses;
     /** A request that is repeated waits for the one before: that has the coins, and may yet pay with them. */
     private final Map<Bytes32, CompletionStage<Void>> sending = new ConcurrentHashMap<>();
 
-    JointPayment(ApiServices services, PsbtApi psbts, FundingAddresses addresses) {
+    /**
+     * @param amountsSat         by address
+     * @param feeratePerKw       empty: as the chain estimates
+     * @param leastConfirmations of the UTXOs that pay
+     * @param requestId          the caller's name for this payment, so that repeating it finds the first; may be empty
+     */
+    public record SendMany(Map<String, Long> amountsSat, OptionalInt feeratePerKw, int leastConfirmations,
+            String requestId) {
+    }
+
+    public JointPayment(ApiServices services, PsbtCalls psbts, FundingAddresses addresses) {
         this.services = services;
         this.psbts = psbts;
         this.addresses = addresses;
     }
 
-    CompletionStage<Bytes32> send(SendMany request) {
+    public CompletionStage<Bytes32> sendMany(SendMany request) {
         return Errand.of(errand -> send(request, errand));
     }
 
@@ -86,7 +92,7 @@ final class JointPayment {
             String requestId, Bytes32 name, Bytes script, Supplier<CompletionStage<Bytes32>> payment) {
         return sentOr(requestId, name, script, () -> {
             CompletionStage<Bytes32> tried =
-                    WalletCalls.certain(requestId, endLeases(name)).thenCompose(free -> payment.get());
+                    TransactionCalls.certain(requestId, endLeases(name)).thenCompose(free -> payment.get());
             return tried.handle((txid, failure) -> null)
                     .thenCompose(over -> sentOr(requestId, name, script, () -> tried));
         });
@@ -94,7 +100,7 @@ final class JointPayment {
 
     private CompletionStage<Bytes32> sentOr(
             String requestId, Bytes32 name, Bytes script, Supplier<CompletionStage<Bytes32>> otherwise) {
-        return WalletCalls.certain(requestId, wallet().sent(name, script)).thenCompose(first ->
+        return TransactionCalls.certain(requestId, wallet().sent(name, script)).thenCompose(first ->
                 first.isPresent() ? CompletableFuture.completedFuture(first.get().txid()) : otherwise.get());
     }
 
@@ -104,13 +110,14 @@ final class JointPayment {
                 leases.stream().filter(lease -> lease.name().equals(name)).map(Wallet.Lease::coin).toList()));
     }
 
-    CompletionStage<Bytes> send(SendOutputs request) {
-        Refusals.check(request.outputs().stream().noneMatch(output -> output.scriptPubkey().isEmpty()),
+    /** For outputs whose scripts may have no address. @return the signed transaction */
+    public CompletionStage<Bytes> sendOutputs(List<TransactionOutput> outputs, OptionalInt feeratePerKw,
+            int leastConfirmations) {
+        Refusals.check(outputs.stream().noneMatch(output -> output.scriptPubkey().isEmpty()),
                 "an output has no script: anybody could take it");
-        Bytes psbt = PsbtTemplate.paying(request.outputs()).encode();
-        return Errand.of(errand -> send("", unnamed(), new Template.Whole(psbt), request.outputs(),
-                request.feeratePerKw(), request.leastConfirmations(), errand)
-                .thenApply(Wallet.FundedTransaction::signedTx));
+        Bytes psbt = PsbtTemplate.paying(outputs).encode();
+        return Errand.of(errand -> send("", unnamed(), new Template.Whole(psbt), outputs, feeratePerKw,
+                leastConfirmations, errand).thenApply(Wallet.FundedTransaction::signedTx));
     }
 
     private static Bytes first(List<TransactionOutput> outputs) {
@@ -132,18 +139,17 @@ final class JointPayment {
         Bytes script = first(payees);
         ChosenFeerate.checkKnown(chosen, services.chain().view());
         int feerate = chosen.orElseGet(services.chain().view()::feeratePerKw);
-        Fund wanted = new Fund(payments, feerate, leastConfirmations, 0, name, PsbtApi.USUAL_LEASE_S);
+        Fund wanted = new Fund(payments, feerate, leastConfirmations, 0, name, PsbtCalls.USUAL_LEASE_S);
         // Before an address is taken for change: clients repeat what is unavailable, and a recovery has its gap.
         return new UnpublishedFunding(services).requireNoChannel(payees, addresses)
                 .thenCompose(elsewhere -> psbts.fund(wanted))
-                .thenCompose(funded -> thenFree(name, funded, psbts.finalise(funded.psbt()).thenCompose(signed ->
+                .thenCompose(funded -> thenFree(name, funded, psbts.finalizePsbt(funded.psbt()).thenCompose(signed ->
                         pay(requestId, name, transaction(signed.transaction(), script, funded), errand))));
     }
 
     private static Wallet.FundedTransaction transaction(Bytes signed, Bytes script, Funded funded) {
         ChainTransaction tx = ChainTransaction.parse(signed);
-        long feeSat = funded.leased().stream().mapToLong(LeasedCoin::amountSat).sum()
-                - tx.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
+        long feeSat = funded.leasedSat() - tx.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
         return new Wallet.FundedTransaction(signed, tx.txid(),
                 tx.outputs().stream().map(TransactionOutput::scriptPubkey).toList().indexOf(script), feeSat);
     }
@@ -156,15 +162,14 @@ final class JointPayment {
                 throw Refusals.invalid("nothing was paid, " + new UnacceptableTransaction(why).getMessage());
             });
             errand.requireWanted();
-            return WalletCalls.certain(requestId, "look for transaction " + payment.txid().reversed(),
+            return TransactionCalls.certain(requestId, "look for transaction " + payment.txid().reversed(),
                     wallet().pay(name, payment).thenApply(paid -> payment));
         });
     }
 
     /** Coins of a payment that the wallet has stay promised to that. */
     private <T> CompletionStage<T> thenFree(Bytes32 name, Funded funded, CompletionStage<T> payment) {
-        List<OutPoint> coins = funded.leased().stream().map(LeasedCoin::outPoint).toList();
-        return payment.handle((paid, failure) -> null).thenCompose(over -> wallet().endLease(name, coins))
+        return payment.handle((paid, failure) -> null).thenCompose(over -> wallet().endLease(name, funded.outPoints()))
                 .handle((done, late) -> null).thenCompose(free -> payment);
     }
 }

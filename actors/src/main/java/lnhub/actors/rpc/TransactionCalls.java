@@ -1,87 +1,161 @@
 package lnhub.actors.rpc;
 
-import java.nio.ByteBuffer;
-import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.OptionalInt;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import lnhub.actors.StageFailure;
-import lnhub.actors.api.PsbtApi;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.TransactionApi;
+import lnhub.actors.chain.ChainException;
+import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.FeeRates;
-import lnhub.actors.chain.FreeUtxos;
+import lnhub.actors.chain.InsufficientFunds;
+import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Published;
-import lnhub.actors.chain.SpendingLimits;
-import lnhub.actors.chain.Unmined;
-import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
-import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.funding.FundingAddresses;
 import lnhub.actors.funding.UnpublishedFunding;
-import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.services.ApiServices;
+import lnhub.actors.services.AwakeChannels;
 import lnhub.actors.services.ChosenFeerate;
+import lnhub.actors.services.Errand;
 import lnhub.actors.services.Refusals;
-import lnhub.persistence.tables.TransactionLabels;
-import lnhub.persistence.tables.WalletTransactions;
-import lnhub.protocol.channel.Closing;
-import lnhub.protocol.channel.Command;
-import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.closing.CloseCpfp;
+import lnhub.actors.services.SendAllFee;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.ChildTransaction;
-import lnhub.protocol.claims.ClaimRequest;
-import lnhub.protocol.claims.FeeInput;
-import lnhub.protocol.claims.FeePolicy;
-import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
-import org.bitcoinj.core.Transaction;
 
-/** Single transactions on chain. Where lnd's clients look at the words of a refusal, they are lnd's. */
-public final class TransactionCalls implements TransactionApi {
-    private static final int MAX_TARGET = 1_008;
-    /** As for payments of the wallet: more is a slip of the hand. */
+/** Sends, publishes and labels transactions. Where lnd's clients read a refusal, its words are lnd's. */
+public final class TransactionCalls {
+    static final long MAX_MONEY_SAT = 2_100_000_000_000_000L;
+    /** 4,000 sat/vB: more is a typing error. */
     private static final int MAX_FEERATE_PER_KW = 1_000_000;
+    /** No output of this size is dust, whatever its script (BOLT 3, "Dust Limits"). */
+    private static final long LEAST_SAT = 546;
 
     private final ApiServices services;
-    private final WalletQueries wallet;
-    private final JointPayment joint;
     private final FundingAddresses addresses;
-    /** Ends when the fee that was asked for last is raised, or is not: only then the mempool shows what is paid. */
-    private final AtomicReference<CompletionStage<Void>> raising =
-            new AtomicReference<>(CompletableFuture.completedFuture(null));
 
-    public TransactionCalls(ApiServices services, WalletQueries wallet, PsbtApi psbts, FundingAddresses addresses) {
-        this.addresses = addresses;
-        this.services = services;
-        this.wallet = wallet;
-        this.joint = new JointPayment(services, psbts, addresses);
+    /**
+     * @param amountSat    ignored when {@code all}
+     * @param feeratePerKw empty: as the chain estimates
+     * @param requestId    the caller's name for this payment, so that repeating it finds the first; may be empty
+     */
+    public record SendCoins(String address, long amountSat, boolean all, OptionalInt feeratePerKw, String requestId,
+            CoinChoice coins) {
     }
 
-    @Override
+    public TransactionCalls(ApiServices services, FundingAddresses addresses) {
+        this.services = services;
+        this.addresses = addresses;
+    }
+
+    /**
+     * What was paid for this request already is found also when nothing new could be paid. Whoever has named none is
+     * asked for all the same: a wallet that still reads the chain would pay when it has, perhaps hours after the payer
+     * was told that nobody knows, and has asked again.
+     */
+    public CompletionStage<Bytes32> sendCoins(SendCoins request) {
+        return Errand.of(errand -> sendCoins(request, errand));
+    }
+
+    private CompletionStage<Bytes32> sendCoins(SendCoins request, Errand<?> errand) {
+        Bytes script = Refusals.read("address", request.address(), services.chain().wallet()::scriptOf);
+        boolean named = !request.requestId().isEmpty();
+        Bytes32 name = PaymentName.of(named ? request.requestId() : UUID.randomUUID().toString(),
+                script.toHex() + " " + (request.all() ? "all" : request.amountSat()));
+        CompletionStage<Optional<Wallet.FundedTransaction>> before = services.chain().wallet().sent(name, script);
+        return (named ? certain(request.requestId(), before) : before.exceptionallyCompose(TransactionCalls::notAsked))
+                .thenCompose(first -> first.isPresent() ? CompletableFuture.completedFuture(first.get().txid())
+                        : new AwakeChannels(services).counted()
+                                .thenCompose(all -> new UnpublishedFunding(services).requireNoChannel(
+                                        List.of(new TransactionOutput(0, script)), addresses))
+                                .thenRun(errand::requireWanted)
+                                .thenCompose(wanted -> pay(request, name, script, errand)));
+    }
+
+    private static <T> CompletionStage<T> notAsked(Throwable failure) {
+        return CompletableFuture.failedFuture(StageFailure.cause(failure) instanceof ChainException silent
+                ? Refusals.unavailable("nothing was paid, since the wallet does not answer: " + silent.getMessage())
+                : Refusals.ofWallet(StageFailure.cause(failure)));
+    }
+
+    private CompletionStage<Bytes32> pay(SendCoins request, Bytes32 name, Bytes script, Errand<?> errand) {
+        int feerate = feerate(request.feeratePerKw(), services.chain().view());
+        if (request.all()) {
+            SendAllFee fee = new SendAllFee(script.length(), LEAST_SAT, request.coins());
+            return Refusals.ofWallet(fee.checkedBalance(services.chain().wallet(), feerate)).thenCompose(balance ->
+                    certain(request.requestId(), sendAll(name, script, Math.max(LEAST_SAT, balance.confirmedSat()),
+                            feerate, request.coins(), errand)));
+        }
+        Refusals.within("the amount in satoshi", request.amountSat(), 1, MAX_MONEY_SAT);
+        return certain(request.requestId(), services.chain().wallet().send(
+                name, script, request.amountSat(), feerate, request.coins()).thenApply(Wallet.FundedTransaction::txid));
+    }
+
+    /** The chosen feerate, or else the chain's estimate. */
+    static int feerate(OptionalInt chosenPerKw, ChainView view) {
+        ChosenFeerate.checkKnown(chosenPerKw, view);
+        int feerate = chosenPerKw.orElseGet(view::feeratePerKw);
+        Refusals.within("the fee rate in sat per 1000 weight units", feerate, FeeRates.FLOOR_PER_KW,
+                MAX_FEERATE_PER_KW);
+        return feerate;
+    }
+
+    /** Clients repeat by themselves what is unavailable: of a payment that may have been made nobody is told that. */
+    static <T> CompletionStage<T> certain(String requestId, CompletionStage<T> payment) {
+        return certain(requestId, "look at the wallet, which may list it only once a block has it,", payment);
+    }
+
+    /** @param look what is left to do for who has named no request */
+    static <T> CompletionStage<T> certain(String requestId, String look, CompletionStage<T> payment) {
+        return payment.exceptionallyCompose(failure -> {
+            Throwable cause = StageFailure.cause(failure);
+            return CompletableFuture.failedFuture(cause instanceof ChainException unknown
+                    ? new Refused(Refused.Code.DEADLINE_EXCEEDED, "whether the payment was made is not known ("
+                            + unknown.getMessage() + "): " + (requestId.isEmpty()
+                            ? look + " before you pay again"
+                            : "ask again with the request id " + requestId + ", which does not pay twice"))
+                    : Refusals.ofWallet(cause));
+        });
+    }
+
+    /** The wallet says by how much the coins fall short of an amount and its fee: so much less is all of it. */
+    private CompletionStage<Bytes32> sendAll(
+            Bytes32 name, Bytes script, long amountSat, int feerate, CoinChoice coins, Errand<?> errand) {
+        errand.requireWanted();
+        return services.chain().wallet().send(name, script, amountSat, feerate, coins)
+                .thenApply(Wallet.FundedTransaction::txid).exceptionallyCompose(failure -> {
+                    if (!(StageFailure.cause(failure) instanceof InsufficientFunds funds)
+                            || funds.neededSat() <= funds.availableSat()) {
+                        return CompletableFuture.failedFuture(StageFailure.cause(failure));
+                    }
+                    long lessSat = amountSat - (funds.neededSat() - funds.availableSat());
+                    return lessSat >= LEAST_SAT ? sendAll(name, script, lessSat, feerate, coins, errand)
+                            : CompletableFuture.failedFuture(Refusals.precondition("the wallet has "
+                                    + funds.availableSat() + " sat to spend, which is not more than the fee"));
+                });
+    }
+
+    /**
+     * Refused with FAILED_PRECONDITION if the network rejects it, and with DEADLINE_EXCEEDED if that is not known.
+     *
+     * @param label may be empty
+     */
     public CompletionStage<Void> publish(Bytes transaction, String label) {
         Refusals.checkLabel(label);
         ChainTransaction tx = Refusals.read("the transaction", transaction, ChainTransaction::parse);
         CompletionStage<Void> published = new UnpublishedFunding(services).requireSigned(tx, addresses)
-                .thenCompose(so ->
-                WalletCalls.certain("", "publish the same transaction again, which does not pay twice, or look for "
-                        + tx.txid().reversed(), services.chain().blocks().publish(transaction)))
+                .thenCompose(_ -> certain("", "publish the same transaction again, which does not pay twice, or look"
+                        + " for " + tx.txid().reversed(), services.chain().blocks().publish(transaction)))
                 .thenCompose(answer -> unlessMined(tx.txid(), answer)).thenAccept(TransactionCalls::requireTaken);
         // It is on its way, with or without its label.
-        return label.isEmpty() ? published : published.thenCompose(taken ->
-                write(tx.txid(), label, true).handle((done, failure) -> null));
+        return label.isEmpty() ? published : published.thenCompose(_ -> services.tables()
+                .ask(() -> services.tables().labels().put(tx.txid(), label, true)).handle((_, _) -> null));
     }
 
     /** bitcoind takes a transaction of a block for a double spend once all its outputs are spent. */
@@ -97,285 +171,23 @@ public final class TransactionCalls implements TransactionApi {
                                 + " before you pay again"));
     }
 
-    private static void requireTaken(Published answer) {
+    static void requireTaken(Published answer) {
         if (answer instanceof Published.Rejected rejected) {
             throw Refusals.precondition("the network does not take the transaction: " + rejected.reason());
         }
     }
 
-    private CompletionStage<Boolean> write(Bytes32 txid, String label, boolean overwrite) {
-        TransactionLabels labels = services.tables().labels();
-        return services.tables().ask(() -> labels.put(txid, label, overwrite));
-    }
-
-    @Override
     public CompletionStage<Void> label(Bytes32 txid, String label, boolean overwrite) {
         Refusals.checkLabel(label);
         Refusals.check(!label.isEmpty(), "cannot label transaction with empty label");
-        return row(txid).thenCompose(known -> {
-            if (known.isEmpty()) {
+        return services.tables().ask(() -> {
+            if (TransactionQueries.listed(services).height(txid).isEmpty()) {
                 throw Refusals.notFound("cannot label transaction not known to wallet");
             }
-            return write(txid, label, overwrite);
-        }).thenAccept(written -> {
-            if (!written) {
+            if (!services.tables().labels().put(txid, label, overwrite)) {
                 throw new Refused(Refused.Code.ALREADY_EXISTS, "transaction already labelled");
             }
+            return null;
         });
-    }
-
-    private CompletionStage<Optional<WalletTransactions.Row>> row(Bytes32 txid) {
-        return wallet.requireList().thenCompose(listed ->
-                services.tables().ask(() -> services.tables().transactions().find(txid)));
-    }
-
-    @Override
-    public CompletionStage<Bytes32> sendMany(SendMany request) {
-        return joint.send(request);
-    }
-
-    @Override
-    public CompletionStage<Bytes> sendOutputs(SendOutputs request) {
-        return joint.send(request);
-    }
-
-    @Override
-    public CompletionStage<Bytes32> raiseFee(RaiseFee request) {
-        Refusals.within("the number of blocks", request.blocks().orElse(1), 1, MAX_TARGET);
-        ChosenFeerate.checkKnown(request.feeratePerKw(), services.chain().view());
-        int feerate = request.feeratePerKw().orElseGet(() -> request.blocks().isPresent()
-                ? services.chain().view().feerateWithin(request.blocks().getAsInt())
-                : services.chain().view().feeratePerKw());
-        Refusals.within("the fee rate in sat per 1000 weight units", feerate, FeeRates.FLOOR_PER_KW,
-                MAX_FEERATE_PER_KW);
-        CompletableFuture<Void> over = new CompletableFuture<>();
-        CompletionStage<Bytes32> raised = raising.getAndSet(over).thenCompose(before -> raiseFee(request, feerate));
-        // Not in this call, which would go as deep as there are requests.
-        raised.whenCompleteAsync((txid, failure) -> over.complete(null));
-        // Who stops waiting does not end the turn.
-        return raised.thenApply(txid -> txid);
-    }
-
-    private CompletionStage<Bytes32> raiseFee(RaiseFee request, int feerate) {
-        return Refusals.ofWallet(services.chain().wallet().utxos().thenCompose(coins -> {
-            Unspent coin = coins.stream().filter(each -> !each.locked()).map(Wallet.Coin::output)
-                    .filter(output -> output.outPoint().equals(request.coin())).findFirst()
-                    .orElseThrow(() -> Refusals.notFound("the passed output does not belong to the wallet"));
-            if (coin.confirmations() > 0) {
-                throw Refusals.precondition("the transaction is in a block already");
-            }
-            return parent(coin).thenCompose(listed -> {
-                WalletTransactions.Row parent = listed.orElseThrow(() ->
-                        Refusals.unavailable("the transaction is not listed yet: try again in some seconds"));
-                CompletionStage<Optional<Unmined>> waiting = requireNoChild(parent, feerate)
-                        .thenCompose(none -> services.chain().blocks().unmined(coin.outPoint().txid()));
-                return waiting.thenCompose(found ->
-                        raise(parent, found.map(known -> known.worst(feerate)).orElseGet(() -> dropped(parent)), coin,
-                                feerate, request.mostSat().orElse(coin.amountSat() / 2)));
-            });
-        }));
-    }
-
-    /**
-     * Miners do not add up what two children pay, so a second one pays for the parent all over again. That is allowed
-     * from twice the rate, for which the first may have too little left.
-     */
-    private CompletionStage<Void> requireNoChild(WalletTransactions.Row parent, int feerate) {
-        WalletTransactions table = services.tables().transactions();
-        return services.tables().ask(() -> line(parent, table)).thenCompose(line -> descendants(line.values().stream()
-                .map(row -> ChainTransaction.parse(row.raw())).toList(), new HashSet<>(line.keySet()))
-                .thenCompose(later -> services.tables().ask(() -> {
-                    // A sender may have paid us again from his change: a child of that pays for both.
-                    List<WalletTransactions.Row> all = new ArrayList<>(line.values());
-                    for (Bytes32 txid : later) {
-                        table.find(txid).ifPresent(all::add);
-                    }
-                    return all.stream().flatMap(row -> row.ourOutputs().stream()
-                            .mapToObj(index -> new OutPoint(row.txid(), index))).collect(Collectors.toSet());
-                })).thenCompose(ours -> requireCheapSpends(ours, line.keySet(), feerate)));
-    }
-
-    /** With those of the wallet's transactions that it waits for: they are paid for with it. */
-    private static Map<Bytes32, WalletTransactions.Row> line(WalletTransactions.Row last, WalletTransactions table)
-            throws SQLException {
-        Map<Bytes32, WalletTransactions.Row> line = new HashMap<>();
-        Set<Bytes32> asked = new HashSet<>();
-        List<WalletTransactions.Row> left = new ArrayList<>(List.of(last));
-        while (!left.isEmpty()) {
-            WalletTransactions.Row next = left.removeLast();
-            line.put(next.txid(), next);
-            for (ChainTransaction.Input input : ChainTransaction.parse(next.raw()).inputs()) {
-                if (asked.add(input.outPoint().txid())) {
-                    table.find(input.outPoint().txid()).filter(row -> row.height() == 0).ifPresent(left::add);
-                }
-            }
-        }
-        return line;
-    }
-
-    /** @return what is known, with all in the mempool that descends from these */
-    private CompletionStage<Set<Bytes32>> descendants(List<ChainTransaction> parents, Set<Bytes32> known) {
-        return parents.isEmpty() ? CompletableFuture.completedFuture(known)
-                : services.chain().blocks().unconfirmedSpends(outputs(parents)).thenCompose(spends ->
-                        descendants(spends.stream().filter(tx -> known.add(tx.txid())).toList(), known));
-    }
-
-    private static Set<OutPoint> outputs(List<ChainTransaction> all) {
-        return all.stream().flatMap(tx -> IntStream.range(0, tx.outputs().size()).mapToObj(tx::outPoint))
-                .collect(Collectors.toSet());
-    }
-
-    /** Their descendants too: a fee that was raised again is paid by the child's child. */
-    private CompletionStage<Void> requireCheapSpends(Set<OutPoint> outputs, Set<Bytes32> line, int feerate) {
-        if (outputs.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        return services.chain().blocks().unconfirmedSpends(outputs).thenCompose(spends -> {
-            List<ChainTransaction> children = spends.stream().filter(tx -> !line.contains(tx.txid())).toList();
-            return requireCheapSpends(outputs(children), line, feerate).thenCompose(none -> CompletableFuture.allOf(
-                    children.stream().map(child -> requireCheap(child.txid(), feerate).toCompletableFuture())
-                            .toArray(CompletableFuture<?>[]::new)));
-        });
-    }
-
-    private CompletionStage<Void> requireCheap(Bytes32 child, int feerate) {
-        return services.chain().blocks().unmined(child).thenAccept(found -> {
-            if (found.map(known -> known.worst(feerate))
-                    .filter(paid -> 2 * paid.feeSat() * 1000 > feerate * paid.weight()).isPresent()) {
-                throw Refusals.precondition("transaction " + child.reversed() + " pays for it already: raise the fee"
-                        + " of that one, or choose at least twice its rate");
-            }
-        });
-    }
-
-    private CompletionStage<Optional<WalletTransactions.Row>> parent(Unspent coin) {
-        WalletTransactions table = services.tables().transactions();
-        return services.tables().ask(() -> {
-            if (!table.areListed()) {
-                throw Refusals.precondition("the wallet is bitcoind's, and the node cannot raise its fees. Spend the"
-                        + " coin with a PSBT (hub wallet psbt finalize), and never bitcoin-cli bumpfee: that"
-                        + " replaces the transaction, and what a funding pays to its channel is lost");
-            }
-            return table.find(coin.outPoint().txid());
-        });
-    }
-
-    @Override
-    public CompletionStage<Void> hastenClose(OutPoint channel, int feeratePerKw, long mostSat) {
-        Refusals.within("the fee rate in sat per 1000 weight units", feeratePerKw, FeeRates.FLOOR_PER_KW,
-                MAX_FEERATE_PER_KW);
-        Refusals.check(mostSat > 0, "budget must say what it may cost, in satoshi");
-        // The UTXOs first: one that a child spends meanwhile is then in the channel's state.
-        return Refusals.ofWallet(services.chain().wallet().utxos()).thenCompose(coins ->
-                hasten(channel, new Command.Hasten(feeratePerKw, mostSat), FreeUtxos.of(coins)));
-    }
-
-    private CompletionStage<Void> hasten(OutPoint channel, Command.Hasten haste, FreeUtxos free) {
-        return services.channels().members().find(channel).thenCompose(found -> {
-            ShownChannel closing = found.filter(TransactionCalls::waitsForABlock).orElseThrow(() ->
-                    Refusals.precondition("no transaction of this channel waits for a block that we could pay for"));
-            if (closing.state() instanceof OnChain forced) {
-                forced.transaction().ifPresent(commitment -> requireReach(forced, CommitmentCpfp.of(forced, commitment),
-                        CommitmentCpfp.utxos(forced, free.forClaims()), haste));
-            }
-            CompletionStage<?> possible = closing.state() instanceof Closing agreed ? requireChild(agreed, haste)
-                    : CompletableFuture.completedFuture(null);
-            return possible.thenCompose(yes -> services.order(closing.ref(), new ChannelCommand.Tell(haste)));
-        });
-    }
-
-    /** A child that cannot reach the feerate would spend its whole budget, and leave the commitment waiting. */
-    private static void requireReach(OnChain forced, CommitmentCpfp cpfp, List<FeeInput> utxos, Command.Hasten haste) {
-        boolean walletReaches = cpfp.highestPerKw(utxos, Long.MAX_VALUE) >= haste.feeratePerKw();
-        cpfp.stakeSat(forced).ifPresent(stakeSat -> {
-            if (walletReaches && cpfp.highestPerKw(utxos, stakeSat - 1) < haste.feeratePerKw()) {
-                throw Refusals.precondition("nothing was paid, since the fee would be at least as much as the "
-                        + stakeSat + " sat that the close brings us: "
-                        + SpendingLimits.highest(cpfp.highestPerKw(utxos, stakeSat - 1)));
-            }
-        });
-        requireReach(haste, cpfp.highestPerKw(utxos, haste.budgetSat()),
-                walletReaches ? "allow more (budget)"
-                        : "the wallet's confirmed UTXOs pay for no more within the limit on inputs, so deposit more, or"
-                                + " merge small ones with \"hub wallet consolidate\"");
-    }
-
-    private static void requireReach(Command.Hasten haste, long highestPerKw, String remedy) {
-        if (highestPerKw < haste.feeratePerKw()) {
-            throw Refusals.precondition("nothing was paid, since a child cannot reach that feerate within "
-                    + haste.budgetSat() + " sat: " + SpendingLimits.highest(highestPerKw) + "; " + remedy);
-        }
-    }
-
-    /** The channel does not know whose its close address is: the wallet does when it signs. */
-    private CompletionStage<Bytes> requireChild(Closing agreed, Command.Hasten haste) {
-        Bytes child = new CloseCpfp(agreed)
-                .hastyChild(haste, (int) FeePolicy.lowestPerKw(services.chain().view()::feerateWithin))
-                .orElseThrow(() -> Refusals.precondition("the close pays that fee rate already, or " + haste.budgetSat()
-                        + " sat out of our share do not pay for more: choose a higher rate, or allow more (budget)"));
-        ChainTransaction close = ChainTransaction.parse(agreed.transaction());
-        requireReach(haste, ChildTransaction.highestPerKw(
-                close.outputs().get(ChainTransaction.parse(child).inputs().getFirst().outPoint().index()),
-                new ClaimRequest.Unconfirmed(weight(agreed.transaction()), agreed.feeSat(close)), haste.budgetSat()),
-                "the child pays out of our share, as far as you allow (budget)");
-        return services.chain().wallet().signFeeInputs(child, Optional.of(agreed.transaction()))
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        StageFailure.cause(failure) instanceof IllegalArgumentException
-                                ? Refusals.precondition("the close pays a close_address outside the wallet: only who"
-                                        + " has the key of that can hasten it, by spending "
-                                        + name(ChainTransaction.parse(child).inputs().getFirst().outPoint()))
-                                : Refusals.ofWallet(StageFailure.cause(failure))));
-    }
-
-    private static String name(OutPoint output) {
-        return output.txid().reversed() + ":" + output.index();
-    }
-
-    private static boolean waitsForABlock(ShownChannel channel) {
-        return switch (channel.state()) {
-            case OnChain forced -> forced.spentBy().isEmpty() && forced.funded().params().format().allowsCpfp();
-            case Closing agreed -> agreed.paysCloseScript();
-            default -> false;
-        };
-    }
-
-    /** One that pays too little is dropped by the mempool: of somebody else's it is not known any more what it pays. */
-    private static ClaimRequest.Unconfirmed dropped(WalletTransactions.Row row) {
-        if (row.feeSat() == 0) {
-            throw Refusals.precondition("the mempool does not have the transaction at the moment, and only who has made"
-                    + " it knows what it pays");
-        }
-        return new ClaimRequest.Unconfirmed(weight(row.raw()), row.feeSat());
-    }
-
-    static int weight(Bytes transaction) {
-        return Transaction.read(ByteBuffer.wrap(transaction.toArray())).getWeight();
-    }
-
-    private CompletionStage<Bytes32> raise(WalletTransactions.Row parent, ClaimRequest.Unconfirmed unpaid, Unspent coin,
-            int feerate, long mostSat) {
-        if (parent.claim()) {
-            // It would have to pay for the child, too, when it replaces the transaction: maybe too late.
-            throw Refusals.precondition("the transaction closes a channel or takes what one has left: the node raises"
-                    + " the fees of those by itself");
-        }
-        if (unpaid.feeSat() * 1000 >= feerate * unpaid.weight()) {
-            throw Refusals.precondition("the transaction pays " + unpaid.feeSat() + " sat, which is no less than "
-                    + feerate + " sat per 1000 weight units");
-        }
-        Bytes child = ChildTransaction.of(ChainTransaction.parse(parent.raw()), coin.outPoint().index(),
-                unpaid, feerate, mostSat).orElseThrow(() ->
-                        Refusals.precondition("it would cost more than " + mostSat + " sat, or leave nothing of the"
-                                + " coin: choose a lower fee rate, or allow more (budget); "
-                                + SpendingLimits.highest(ChildTransaction.highestPerKw(
-                                        new TransactionOutput(coin.amountSat(), coin.scriptPubkey()), unpaid,
-                                        mostSat))));
-        // Not by what the parent shows: a payment that was refused meanwhile is forgotten, and its change with it.
-        return services.chain().wallet().signFeeInputs(child, Optional.empty()).thenCompose(signed ->
-                WalletCalls.certain("", "look for the child " + ChainTransaction.parse(signed).txid().reversed(),
-                        services.chain().blocks().publishPackage(List.of(parent.raw(), signed))).thenApply(answer -> {
-                    requireTaken(answer);
-                    return ChainTransaction.parse(signed).txid();
-                }));
     }
 }

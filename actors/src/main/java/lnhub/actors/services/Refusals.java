@@ -7,13 +7,15 @@ import java.util.function.Function;
 import lnhub.actors.StageFailure;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
-import lnhub.actors.api.TransactionApi;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.protocol.onion.HopPayload;
 
 /** What the operator is told that can do something about it. */
 public final class Refusals {
+    /** In characters. */
+    public static final int MAX_LABEL = 500;
+
 
     private Refusals() {
     }
@@ -77,8 +79,8 @@ public final class Refusals {
     }
 
     public static void checkLabel(String label) {
-        check(label.length() <= TransactionApi.MAX_LABEL,
-                "a label has at most " + TransactionApi.MAX_LABEL + " characters, got " + label.length());
+        check(label.length() <= MAX_LABEL,
+                "a label has at most " + MAX_LABEL + " characters, got " + label.length());
         check(label.indexOf('\0') < 0, "a label has no zero bytes");
     }
 }

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.WalletApi.Coin;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.FreeUtxos;
 import lnhub.actors.chain.SpendingLimits;
+import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.protocol.transactions.CoinChoice;
 
@@ -22,11 +22,9 @@ public record SendAllFee(int scriptLength, long leastSat, CoinChoice choice) {
     /** Fails with a refusal that names the highest feerate that would do. If none does, the wallet tells why. */
     public CompletionStage<Wallet.Balance> checkedBalance(Wallet wallet, int feeratePerKw) {
         return wallet.balance().thenCombine(wallet.utxos(), (balance, coins) -> {
-            List<Coin> payers = FreeUtxos.of(coins).all().stream()
+            List<Unspent> payers = FreeUtxos.of(coins).all().stream()
                     .filter(utxo -> choice.allows(utxo.outPoint(), utxo.confirmations()))
-                    .map(utxo -> new Coin(utxo.outPoint(), utxo.amountSat(), utxo.scriptPubkey(), "",
-                            utxo.confirmations()))
-                    .sorted(Comparator.comparingLong(Coin::amountSat).reversed()).toList();
+                    .sorted(Comparator.comparingLong(Unspent::amountSat).reversed()).toList();
             if (!wouldDo(payers, balance, feeratePerKw) && wouldDo(payers, balance, FeeRates.FLOOR_PER_KW)) {
                 throw Refusals.invalid(
                         SpendingLimits.feeTakesAll(feeratePerKw, perKw -> wouldDo(payers, balance, perKw)));
@@ -35,12 +33,12 @@ public record SendAllFee(int scriptLength, long leastSat, CoinChoice choice) {
         });
     }
 
-    private boolean wouldDo(List<Coin> payers, Wallet.Balance balance, int perKw) {
+    private boolean wouldDo(List<Unspent> payers, Wallet.Balance balance, int perKw) {
         boolean chosen = !choice.coins().isEmpty();
         long mostSat = chosen ? Long.MAX_VALUE : balance.confirmedSat() - balance.feeReserveSat();
-        List<Coin> inputs = new ArrayList<>();
+        List<Unspent> inputs = new ArrayList<>();
         long sumSat = 0;
-        for (Coin payer : payers) {
+        for (Unspent payer : payers) {
             if (chosen || sumSat < mostSat && SpendingCost.isWorthSpending(payer, perKw)) {
                 inputs.add(payer);
                 sumSat += payer.amountSat();
@@ -48,7 +46,7 @@ public record SendAllFee(int scriptLength, long leastSat, CoinChoice choice) {
         }
         List<Integer> scripts = sumSat > mostSat ? List.of(scriptLength, SpendingCost.CHANGE_SCRIPT_LENGTH)
                 : List.of(scriptLength);
-        long feeSat = new SpendingCost(scripts, 0, perKw).withoutChange(inputs).feeSat();
+        long feeSat = new SpendingCost(scripts, 0, perKw).feeWithoutChangeSat(inputs);
         long movedSat = Math.min(sumSat, mostSat) - feeSat;
         return movedSat >= leastSat && feeSat < movedSat;
     }

@@ -5,9 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.WalletApi.Coin;
-import lnhub.actors.api.WalletApi.Cost;
 import lnhub.actors.chain.SpendingLimits;
+import lnhub.actors.chain.Unspent;
 
 /**
  * What a transaction would cost, with coins as the wallet takes them: the smallest that suffices alone, else the
@@ -51,48 +50,43 @@ public final class SpendingCost {
         return new SpendingCost(scriptLengths, amountSat, perKw, given, SpendingLimits.P2WPKH_WEIGHT);
     }
 
-    static boolean isWorthSpending(Coin coin, int perKw) {
+    static boolean isWorthSpending(Unspent coin, int perKw) {
         return coin.amountSat() > SpendingLimits.inputWeight(coin.scriptPubkey()) * perKw / 1000;
     }
 
-    public Cost with(List<Coin> coins) {
-        return of(choose(coins));
-    }
-
-    /** With these and no others. */
-    public Cost of(List<Coin> chosen) {
+    /** With these inputs and no others. Change that would be dust goes to the fee. */
+    public long feeWithChangeSat(List<Unspent> chosen) {
         List<Integer> withChange = new ArrayList<>(scriptLengths);
         withChange.add(CHANGE_SCRIPT_LENGTH);
         long feeSat = feeSat(chosen, withChange);
         long leftSat = leftSat(chosen);
-        boolean change = leftSat - feeSat >= DUST_LIMIT_SAT;
-        return new Cost(change ? feeSat : leftSat, perKw, chosen.stream().map(Coin::outPoint).toList());
+        return leftSat - feeSat >= DUST_LIMIT_SAT ? feeSat : leftSat;
     }
 
     /** The same when one of the outputs takes all that is left. */
-    public Cost withoutChange(List<Coin> chosen) {
-        return new Cost(feeSat(chosen, scriptLengths), perKw, chosen.stream().map(Coin::outPoint).toList());
+    public long feeWithoutChangeSat(List<Unspent> chosen) {
+        return feeSat(chosen, scriptLengths);
     }
 
     /** For the fee and the change. */
-    public long leftSat(List<Coin> chosen) {
-        return given.amountSat + chosen.stream().mapToLong(Coin::amountSat).sum() - amountSat;
+    public long leftSat(List<Unspent> chosen) {
+        return given.amountSat + chosen.stream().mapToLong(Unspent::amountSat).sum() - amountSat;
     }
 
-    public List<Coin> choose(List<Coin> coins) {
+    public List<Unspent> choose(List<Unspent> coins) {
         if (given.inputs > 0 && given.amountSat >= amountSat + feeSat(List.of(), scriptLengths)) {
             return List.of();
         }
-        Comparator<Coin> bySize = Comparator.comparingLong(Coin::amountSat);
-        Optional<Coin> alone = coins.stream()
+        Comparator<Unspent> bySize = Comparator.comparingLong(Unspent::amountSat);
+        Optional<Unspent> alone = coins.stream()
                 .filter(coin -> leftSat(List.of(coin)) >= feeSat(List.of(coin), scriptLengths)).min(bySize);
         if (alone.isPresent()) {
             return List.of(alone.get());
         }
-        List<Coin> chosen = new ArrayList<>();
+        List<Unspent> chosen = new ArrayList<>();
         long leftSat = leftSat(chosen);
         long weight = 0;
-        for (Coin coin : coins.stream().filter(each -> isWorthSpending(each, perKw)).sorted(bySize.reversed())
+        for (Unspent coin : coins.stream().filter(each -> isWorthSpending(each, perKw)).sorted(bySize.reversed())
                 .toList()) {
             chosen.add(coin);
             leftSat += coin.amountSat();
@@ -106,7 +100,7 @@ public final class SpendingCost {
     }
 
     /** @throws lnhub.actors.api.Refused when they do not pay for all and the fee */
-    public void requireEnough(List<Coin> chosen) {
+    public void requireEnough(List<Unspent> chosen) {
         if (chosen.isEmpty() || leftSat(chosen) < feeSat(chosen, scriptLengths)) {
             throw insufficient(chosen);
         }
@@ -117,17 +111,17 @@ public final class SpendingCost {
         return feeSat(1, SpendingLimits.P2WPKH_WEIGHT, scriptLengths);
     }
 
-    private Refused insufficient(List<Coin> coins) {
+    private Refused insufficient(List<Unspent> coins) {
         return Refusals.precondition("insufficient funds available to construct transaction: "
                 + (leftSat(coins) + amountSat) + " sat are free, "
                 + (amountSat + (coins.isEmpty() ? leastFeeSat() : feeSat(coins, scriptLengths))) + " are needed");
     }
 
-    private long weight(Coin coin) {
+    private long weight(Unspent coin) {
         return Math.max(leastInputWeight, SpendingLimits.inputWeight(coin.scriptPubkey()));
     }
 
-    private long feeSat(List<Coin> inputs, List<Integer> scripts) {
+    private long feeSat(List<Unspent> inputs, List<Integer> scripts) {
         return feeSat(inputs.size(), inputs.stream().mapToLong(this::weight).sum(), scripts);
     }
 

@@ -9,12 +9,11 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.TransactionApi.SendMany;
-import lnhub.actors.api.TransactionApi.SendOutputs;
 import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Published;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.rpc.JointPayment.SendMany;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
@@ -56,7 +55,7 @@ class JointPaymentTest {
 
     @Test
     void allOfThemArePaidWithOneTransaction() throws Exception {
-        var txid = TestHub.get(hub.transactions.sendMany(payments(20_000, 30_000)));
+        var txid = TestHub.get(hub.jointPayment.sendMany(payments(20_000, 30_000)));
         assertThat(hub.wallet.paid).singleElement().satisfies(payment -> {
             ChainTransaction tx = ChainTransaction.parse(payment.signedTx());
             assertThat(tx.txid()).isEqualTo(txid).isEqualTo(payment.txid());
@@ -71,8 +70,8 @@ class JointPaymentTest {
     @Test
     void aRequestThatIsRepeatedWhileTheFirstIsUnderWayFindsIt() throws Exception {
         hub.wallet.answers = new CompletableFuture<>();
-        var first = hub.transactions.sendMany(payments(20_000, 30_000, "wages"));
-        var again = hub.transactions.sendMany(payments(20_000, 30_000, "wages"));
+        var first = hub.jointPayment.sendMany(payments(20_000, 30_000, "wages"));
+        var again = hub.jointPayment.sendMany(payments(20_000, 30_000, "wages"));
         hub.wallet.answers.complete(null);
         assertThat(TestHub.get(again)).isEqualTo(TestHub.get(first));
         assertThat(hub.wallet.paid).hasSize(1);
@@ -82,14 +81,14 @@ class JointPaymentTest {
     void aRequestThatIsRepeatedGetsTheCoinsOfAProcessThatDiedAtIt() throws Exception {
         TestHub.get(hub.wallet.lease(PaymentName.of("wages", ONE.toHex() + " 20000 " + OTHER.toHex() + " 30000"),
                 List.of(TestStates.funding(1)), Long.MAX_VALUE));
-        TestHub.get(hub.transactions.sendMany(payments(20_000, 30_000, "wages")));
+        TestHub.get(hub.jointPayment.sendMany(payments(20_000, 30_000, "wages")));
         assertThat(hub.wallet.paid).hasSize(1);
     }
 
     @Test
     void whoMayHavePaidIsToldHowToAskAgain() {
         hub.wallet.chainIsSilent = true;
-        assertThatThrownBy(() -> TestHub.get(hub.transactions.sendMany(payments(20_000, 30_000, "wages"))))
+        assertThatThrownBy(() -> TestHub.get(hub.jointPayment.sendMany(payments(20_000, 30_000, "wages"))))
                 .hasMessageContaining("ask again with the request id wages");
     }
 
@@ -98,14 +97,13 @@ class JointPaymentTest {
     void outputsWithoutAnAddressArePaid() throws Exception {
         List<TransactionOutput> outputs = List.of(new TransactionOutput(0, Bytes.fromHex("6a02beef")),
                 new TransactionOutput(20_000, ONE));
-        Bytes sent = TestHub.get(hub.transactions.sendOutputs(
-                new SendOutputs(outputs, OptionalInt.of(TestStates.FEERATE), 1)));
+        Bytes sent = TestHub.get(hub.jointPayment.sendOutputs(outputs, OptionalInt.of(TestStates.FEERATE), 1));
         assertThat(ChainTransaction.parse(sent).outputs()).hasSize(3)
                 .startsWith(outputs.toArray(TransactionOutput[]::new));
         assertThat(hub.wallet.paid).singleElement().satisfies(payment ->
                 assertThat(payment.signedTx()).isEqualTo(sent));
-        assertThatThrownBy(() -> hub.transactions.sendOutputs(new SendOutputs(
-                List.of(new TransactionOutput(5_000, Bytes.EMPTY)), OptionalInt.empty(), 1)))
+        assertThatThrownBy(() -> hub.jointPayment.sendOutputs(
+                List.of(new TransactionOutput(5_000, Bytes.EMPTY)), OptionalInt.empty(), 1))
                 .hasMessageContaining("anybody could take it");
     }
 
@@ -114,7 +112,7 @@ class JointPaymentTest {
     void whatNoMempoolTakesIsNotGivenToTheWallet() {
         hub.chain.verdict = new Published.Rejected(Published.Cause.INVALID, "dust");
 
-        assertThatThrownBy(() -> TestHub.get(hub.transactions.sendMany(payments(20_000, 30_000))))
+        assertThatThrownBy(() -> TestHub.get(hub.jointPayment.sendMany(payments(20_000, 30_000))))
                 .hasMessageContaining("nothing was paid").hasMessageContaining("dust");
 
         assertThat(hub.wallet.paid).isEmpty();
@@ -123,10 +121,10 @@ class JointPaymentTest {
 
     @Test
     void whatIsNotPaidLeavesNoCoinLeased() {
-        assertThatThrownBy(() -> TestHub.get(hub.transactions.sendMany(payments(20_000, 90_000))))
+        assertThatThrownBy(() -> TestHub.get(hub.jointPayment.sendMany(payments(20_000, 90_000))))
                 .hasCauseInstanceOf(Refused.class);
         hub.wallet.chainIsSilent = true;
-        assertThatThrownBy(() -> TestHub.get(hub.transactions.sendMany(payments(20_000, 30_000)))).cause()
+        assertThatThrownBy(() -> TestHub.get(hub.jointPayment.sendMany(payments(20_000, 30_000)))).cause()
                 .isInstanceOfSatisfying(Refused.class, unknown ->
                         assertThat(unknown.code()).isEqualTo(Refused.Code.DEADLINE_EXCEEDED))
                 .hasMessageContaining("look for transaction");

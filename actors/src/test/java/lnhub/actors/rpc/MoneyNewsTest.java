@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import lnhub.actors.api.Refused.Code;
-import lnhub.actors.api.WalletApi;
 import lnhub.actors.forward.HtlcEvent;
 import lnhub.actors.forward.HtlcEvent.What;
+import lnhub.actors.rpc.TransactionQueries.Listed;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
@@ -130,19 +130,19 @@ class MoneyNewsTest extends HubFixture {
 
     @Test
     void theWalletsTransactionsAreToldOnceTheyAreInTheTable() throws Exception {
-        RecordedUpdates<WalletApi.Transaction> refused = new RecordedUpdates<>();
-        hub.walletQueries.transactions(refused);
+        RecordedUpdates<Listed> refused = new RecordedUpdates<>();
+        hub.transactionQueries.subscribe(refused);
         refused.expectRefused(Code.FAILED_PRECONDITION, "listtransactions");
         WalletTransactions table = hub.tables.transactions();
         table.begin();
-        RecordedUpdates<WalletApi.Transaction> updates = new RecordedUpdates<>();
-        var following = hub.walletQueries.transactions(updates);
+        RecordedUpdates<Listed> updates = new RecordedUpdates<>();
+        var following = hub.transactionQueries.subscribe(updates);
         for (int height : List.of(0, FakeChain.HEIGHT - 1)) {
             assertThat(table.put(new WalletTransactions.Row(TestStates.HASH, height, TestStates.bytes32(height % 99),
                     1_000, 500, 0, false, new BitSet(), new BitSet(), Bytes.EMPTY))).isTrue();
             hub.feeds.transactions().tell(TestStates.HASH);
-            assertThat(updates.next(WalletApi.Transaction.class)).satisfies(told -> {
-                assertThat(told.txid()).isEqualTo(TestStates.HASH);
+            assertThat(updates.next(Listed.class)).satisfies(told -> {
+                assertThat(told.row().txid()).isEqualTo(TestStates.HASH);
                 assertThat(told.confirmations()).isEqualTo(height == 0 ? 0 : 2);
             });
         }

@@ -16,13 +16,13 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
-import lnhub.actors.api.SendCoins;
 import lnhub.actors.api.WalletBalance;
 import lnhub.actors.forward.PolicyUpdate;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.peer.PeerAddress;
 import lnhub.actors.peer.discovery.PermanentPeers;
 import lnhub.actors.rpc.HistoryQueries.Forward;
+import lnhub.actors.rpc.TransactionCalls.SendCoins;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.persistence.tables.ForwardingHistory;
 import lnhub.protocol.transactions.CoinChoice;
@@ -180,22 +180,22 @@ class OperatorCallsTest {
     @Test
     void allCoinsAreSentWithoutTheFee() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
-            String address = TestHub.get(hub.walletCalls.newAddress());
-            assertThat(TestHub.get(hub.walletCalls.balance())).isEqualTo(new WalletBalance(50_000, 7, 9, 0, 25_000));
-            Bytes32 txid = TestHub.get(hub.walletCalls.send(pay(address, 0, OptionalInt.empty())));
+            String address = TestHub.get(hub.walletQueries.newAddress(false));
+            assertThat(TestHub.get(hub.walletQueries.balance())).isEqualTo(new WalletBalance(50_000, 7, 9, 0, 25_000));
+            Bytes32 txid = TestHub.get(hub.transactions.sendCoins(pay(address, 0, OptionalInt.empty())));
             assertThat(txid).isEqualTo(TestStates.bytes32(5));
             assertThat(hub.wallet.lastSentSat).isEqualTo(50_000 - FakeWallet.FEE_SAT);
-            assertRefused(() -> hub.walletCalls.send(pay(address, 50_000, OptionalInt.empty())),
+            assertRefused(() -> hub.transactions.sendCoins(pay(address, 50_000, OptionalInt.empty())),
                     Code.FAILED_PRECONDITION, "needs 50153 sat with the fee, 50000 sat can be spent now");
-            assertRefused(() -> hub.walletCalls.send(pay("x", 1, OptionalInt.empty())),
+            assertRefused(() -> hub.transactions.sendCoins(pay("x", 1, OptionalInt.empty())),
                     Code.INVALID_ARGUMENT, "address: \"x\" is no regtest address");
-            assertRefused(() -> hub.walletCalls.send(pay(address, 1, OptionalInt.of(252))),
+            assertRefused(() -> hub.transactions.sendCoins(pay(address, 1, OptionalInt.of(252))),
                     Code.INVALID_ARGUMENT, "must be 253 to 1000000, got 252");
             CoinChoice chosen = new CoinChoice(List.of(TestStates.funding(1)), 1);
-            TestHub.get(hub.walletCalls.send(new SendCoins(address, 0, true, OptionalInt.empty(), "", chosen)));
+            TestHub.get(hub.transactions.sendCoins(new SendCoins(address, 0, true, OptionalInt.empty(), "", chosen)));
             assertThat(hub.wallet.lastChoice).isEqualTo(chosen);
             hub.wallet.confirmedSat = 100;
-            assertRefused(() -> hub.walletCalls.send(pay(address, 0, OptionalInt.empty())),
+            assertRefused(() -> hub.transactions.sendCoins(pay(address, 0, OptionalInt.empty())),
                     Code.FAILED_PRECONDITION, "100 sat to spend");
         }
     }

@@ -10,15 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.api.SendCoins;
-import lnhub.actors.api.TransactionApi.SendMany;
-import lnhub.actors.api.TransactionApi.SendOutputs;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.funding.FundingCalls.Outside;
 import lnhub.actors.funding.OpenOrder;
 import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.rpc.JointPayment.SendMany;
+import lnhub.actors.rpc.TransactionCalls.SendCoins;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Effect.Outcome;
@@ -65,10 +64,11 @@ class PaymentToAChannelTest {
     private CompletionStage<?> pay(Call call, Bytes script) {
         String address = "bcrt1" + script.toHex();
         return switch (call) {
-            case SEND_COINS -> hub.walletCalls.send(new SendCoins(address, PAID_SAT, false, RATE, "x", CoinChoice.ANY));
-            case SEND_MANY -> hub.transactions.sendMany(new SendMany(Map.of(address, PAID_SAT), RATE, 1, "x"));
-            case SEND_OUTPUTS -> hub.transactions.sendOutputs(
-                    new SendOutputs(List.of(new TransactionOutput(PAID_SAT, script)), RATE, 1));
+            case SEND_COINS -> hub.transactions.sendCoins(
+                    new SendCoins(address, PAID_SAT, false, RATE, "x", CoinChoice.ANY));
+            case SEND_MANY -> hub.jointPayment.sendMany(new SendMany(Map.of(address, PAID_SAT), RATE, 1, "x"));
+            case SEND_OUTPUTS -> hub.jointPayment.sendOutputs(
+                    List.of(new TransactionOutput(PAID_SAT, script)), RATE, 1);
         };
     }
 

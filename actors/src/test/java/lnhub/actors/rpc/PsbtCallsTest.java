@@ -11,15 +11,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import lnhub.actors.api.PsbtApi;
-import lnhub.actors.api.PsbtApi.Fund;
-import lnhub.actors.api.PsbtApi.Funded;
-import lnhub.actors.api.PsbtApi.LeasedCoin;
-import lnhub.actors.api.PsbtApi.Template;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.funding.PsbtCalls;
+import lnhub.actors.funding.PsbtCalls.Fund;
+import lnhub.actors.funding.PsbtCalls.Funded;
+import lnhub.actors.funding.PsbtCalls.Template;
 import lnhub.actors.funding.PsbtTemplate;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.psbt.Psbt;
@@ -45,7 +44,7 @@ class PsbtCallsTest {
     @TempDir
     private Path folder;
     private TestHub hub;
-    private PsbtApi psbts;
+    private PsbtCalls psbts;
 
     @BeforeEach
     void start() throws Exception {
@@ -53,6 +52,11 @@ class PsbtCallsTest {
         psbts = hub.psbts;
         hub.wallet.coins = List.of(coin(1, 60_000, false), coin(2, 100_000, false), coin(3, 30_000, true));
         hub.wallet.confirmedSat = 160_000;
+    }
+
+    private static PsbtCalls.Leased leased(int n, long sat, int seconds) {
+        return new PsbtCalls.Leased(new Wallet.Lease(NAME, TestStates.funding(n), NOW_S + seconds),
+                coin(n, sat, false).output());
     }
 
     @AfterEach
@@ -106,11 +110,10 @@ class PsbtCallsTest {
     @Test
     void whatIsFundedCanBeSignedAndExtracted() throws Exception {
         Funded funded = TestHub.get(psbts.fund(fund(pay(50_000))));
-        assertThat(funded.leased()).containsExactly(
-                new LeasedCoin(NAME, TestStates.funding(1), 60_000, FakeSigner.SCRIPT, NOW_S + 600));
+        assertThat(funded.leased()).containsExactly(leased(1, 60_000, 600));
         assertThat(hub.wallet.leases).containsExactly(new Wallet.Lease(NAME, TestStates.funding(1), NOW_S + 600));
         ChainTransaction signed = ChainTransaction.parse(
-                TestHub.get(psbts.finalise(funded.psbt())).transaction());
+                TestHub.get(psbts.finalizePsbt(funded.psbt())).transaction());
         assertThat(signed.inputs()).singleElement().satisfies(input -> {
             assertThat(input.outPoint()).isEqualTo(TestStates.funding(1));
             assertThat(input.witness()).hasSize(2);
@@ -168,7 +171,7 @@ class PsbtCallsTest {
     void whatOthersPayIsCounted() throws Exception {
         Funded funded = TestHub.get(psbts.fund(fund(new Template.Begun(foreign(20_000, 70_000).encode(), -1))));
         assertThat(inputs(funded)).containsExactly(FOREIGN, TestStates.funding(1));
-        assertThat(funded.leased()).extracting(LeasedCoin::outPoint).containsExactly(TestStates.funding(1));
+        assertThat(funded.outPoints()).containsExactly(TestStates.funding(1));
         Psbt psbt = Psbt.parse(funded.psbt());
         assertThat(80_000 - psbt.transaction().outputSat()).as("the fee for two inputs").isBetween(2_050L, 2_100L);
         Funded enough = TestHub.get(psbts.fund(fund(new Template.Begun(foreign(90_000, 70_000).encode(), 0))));
@@ -231,12 +234,12 @@ class PsbtCallsTest {
     @Test
     void onlyInputsOfTheWalletAreSigned() throws Exception {
         Funded funded = TestHub.get(psbts.fund(fund(new Template.Begun(foreign(20_000, 70_000).encode(), -1))));
-        PsbtApi.Signed signed = TestHub.get(psbts.sign(funded.psbt()));
+        PsbtCalls.Signed signed = TestHub.get(psbts.sign(funded.psbt()));
         assertThat(signed.inputs()).containsExactly(1);
-        Psbt done = Psbt.parse(signed.psbt()).finalised();
+        Psbt done = signed.psbt().finalised();
         assertThat(done.isFinal(0)).isFalse();
         assertThat(done.isFinal(1)).isTrue();
-        assertRefused(Code.INVALID_ARGUMENT, "input 0 is not signed", () -> psbts.finalise(funded.psbt()));
+        assertRefused(Code.INVALID_ARGUMENT, "input 0 is not signed", () -> psbts.finalizePsbt(funded.psbt()));
     }
 
     @Test
@@ -252,8 +255,7 @@ class PsbtCallsTest {
     @Test
     void aLeasedCoinIsListedUntilItIsReleased() throws Exception {
         assertThat(TestHub.get(psbts.lease(NAME, TestStates.funding(2), 60))).isEqualTo(NOW_S + 60);
-        assertThat(TestHub.get(psbts.leases())).containsExactly(
-                new LeasedCoin(NAME, TestStates.funding(2), 100_000, FakeSigner.SCRIPT, NOW_S + 60));
+        assertThat(TestHub.get(psbts.leases())).containsExactly(leased(2, 100_000, 60));
         Bytes32 other = TestStates.bytes32(71);
         assertRefused(Code.FAILED_PRECONDITION, "output already locked",
                 () -> psbts.lease(other, TestStates.funding(2), 60));

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import lnhub.actors.api.TransactionApi.RaiseFee;
 import lnhub.actors.chain.Unmined;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
@@ -28,9 +27,9 @@ class RaisingWithoutAListTest {
                     "bcrt1q", false));
             Unconfirmed cheap = new Unconfirmed(600, 160);
             hub.chain.mempool.put(CHANGE.txid(), new Unmined(cheap, cheap));
-            RaiseFee raise = new RaiseFee(CHANGE, OptionalInt.of(5_000), OptionalInt.empty(), OptionalLong.empty());
 
-            assertThatThrownBy(() -> TestHub.get(hub.transactions.raiseFee(raise))).cause()
+            assertThatThrownBy(() -> TestHub.get(
+                    hub.bumps.bumpFee(CHANGE, OptionalInt.of(5_000), OptionalLong.empty()))).cause()
                     .hasMessageContaining("never bitcoin-cli bumpfee");
         } finally {
             hub.close();

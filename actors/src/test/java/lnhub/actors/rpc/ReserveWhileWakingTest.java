@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.SendCoins;
-import lnhub.actors.api.TransactionApi.SendMany;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.funding.OpenOrder;
 import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.actors.rpc.JointPayment.SendMany;
+import lnhub.actors.rpc.TransactionCalls.SendCoins;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.transactions.CoinChoice;
@@ -41,7 +41,7 @@ class ReserveWhileWakingTest extends HubFixture {
     }
 
     private CompletionStage<?> sendMany(long sat) {
-        return hub.transactions.sendMany(
+        return hub.jointPayment.sendMany(
                 new SendMany(Map.of(PAYEE, sat), OptionalInt.of(TestStates.FEERATE), 1, ""));
     }
 
@@ -52,7 +52,7 @@ class ReserveWhileWakingTest extends HubFixture {
         hub.peer.expectMessageClass(PeerCommand.Query.class).replyTo().tell(new PeerCommand.Status(true,
                 Optional.empty(), false, Optional.of(Features.of(Features.ANCHORS)), 0, 0));
         List<CompletionStage<?>> orders = List.of(sendMany(90_000),
-                hub.walletCalls.send(new SendCoins(PAYEE, 0, true, OptionalInt.empty(), "", CoinChoice.ANY)));
+                hub.transactions.sendCoins(new SendCoins(PAYEE, 0, true, OptionalInt.empty(), "", CoinChoice.ANY)));
         assertThat(orders).allSatisfy(order -> assertThatThrownBy(() -> TestHub.get(order)).cause()
                 .isInstanceOf(Refused.class).hasMessageContaining("still waking up"));
         assertThat(hub.wallet.paid).isEmpty();

@@ -128,7 +128,9 @@ public final class TestHub implements AutoCloseable {
     public final BackupCalls backups;
     public final ProcessFigures figures;
     public final WalletQueries walletQueries;
-    public final WalletCalls walletCalls;
+    public final TransactionQueries transactionQueries;
+    public final JointPayment jointPayment;
+    public final FeeBumps bumps;
     public final PsbtCalls psbts;
     public final TransactionCalls transactions;
     public final FundingCalls fundingCalls;
@@ -189,9 +191,11 @@ public final class TestHub implements AutoCloseable {
         backups = new BackupCalls(services);
         figures = new ProcessFigures(services);
         walletQueries = new WalletQueries(services);
-        walletCalls = new WalletCalls(services, addresses);
+        transactionQueries = new TransactionQueries(services);
+        bumps = new FeeBumps(services);
         psbts = new PsbtCalls(services);
-        transactions = new TransactionCalls(services, walletQueries, psbts, addresses);
+        transactions = new TransactionCalls(services, addresses);
+        jointPayment = new JointPayment(services, psbts, addresses);
         fundingCalls = new FundingCalls(services, psbts, addresses);
     }
 

@@ -14,10 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
-import lnhub.actors.api.SendCoins;
-import lnhub.actors.api.TransactionApi;
-import lnhub.actors.api.TransactionApi.RaiseFee;
-import lnhub.actors.api.WalletApi;
 import lnhub.actors.api.WalletBalance;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Published;
@@ -25,6 +21,7 @@ import lnhub.actors.chain.Unmined;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.rpc.TransactionCalls.SendCoins;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
@@ -56,7 +53,7 @@ class TransactionCallsTest {
     @TempDir
     private Path folder;
     private TestHub hub;
-    private TransactionApi transactions;
+    private TransactionCalls transactions;
 
     @BeforeEach
     void start() throws Exception {
@@ -86,8 +83,7 @@ class TransactionCallsTest {
     }
 
     private String label() throws Exception {
-        return TestHub.get(hub.walletQueries.transactions(new WalletApi.Span(0, 1_000, true, false, 0, 10))).getFirst()
-                .label();
+        return TestHub.get(hub.transactionQueries.find(TXID)).orElseThrow().label();
     }
 
     @Test
@@ -139,17 +135,17 @@ class TransactionCallsTest {
     void norIsAChild() {
         hub.chain.judged = CompletableFuture.failedFuture(
                 new ChainException(ChainException.Kind.UNREACHABLE, "no answer in time"));
-        assertRefused(transactions.raiseFee(raise(COIN, 0, 0)), Code.DEADLINE_EXCEEDED, "look for the child");
+        assertRefused(bump(COIN, 0, 0), Code.DEADLINE_EXCEEDED, "look for the child");
     }
 
-    private static RaiseFee raise(OutPoint coin, int feerate, long mostSat) {
-        return new RaiseFee(coin, feerate == 0 ? OptionalInt.empty() : OptionalInt.of(feerate), OptionalInt.empty(),
+    private CompletionStage<Bytes32> bump(OutPoint coin, int feerate, long mostSat) {
+        return hub.bumps.bumpFee(coin, feerate == 0 ? OptionalInt.empty() : OptionalInt.of(feerate),
                 mostSat == 0 ? OptionalLong.empty() : OptionalLong.of(mostSat));
     }
 
     @Test
     void aChildPaysForBoth() throws Exception {
-        Bytes32 txid = TestHub.get(transactions.raiseFee(raise(COIN, 0, 0)));
+        Bytes32 txid = TestHub.get(bump(COIN, 0, 0));
         assertThat(hub.chain.published).hasSize(2).first().isEqualTo(RAW);
         ChainTransaction child = ChainTransaction.parse(hub.chain.published.getLast());
         assertThat(child.txid()).isEqualTo(txid);
@@ -165,27 +161,27 @@ class TransactionCallsTest {
     @Test
     void theNodeIsNotKeptFromRaisingTheFeesOfItsClaims() throws Exception {
         list(true);
-        assertRefused(transactions.raiseFee(raise(COIN, 0, 0)), Code.FAILED_PRECONDITION, "by itself");
+        assertRefused(bump(COIN, 0, 0), Code.FAILED_PRECONDITION, "by itself");
         assertThat(hub.chain.published).isEmpty();
     }
 
     @Test
     void aFeeIsRaisedOnlyWhereItHelps() {
-        assertRefused(transactions.raiseFee(raise(COIN, 253, 0)), Code.FAILED_PRECONDITION, "pays 100 sat");
-        assertRefused(transactions.raiseFee(raise(COIN, 2_500, 1_000)), Code.FAILED_PRECONDITION, "more than 1000 sat");
-        assertRefused(transactions.raiseFee(raise(COIN, 900_000, 0)), Code.FAILED_PRECONDITION, "more than 50000 sat");
-        assertRefused(transactions.raiseFee(raise(TestStates.funding(1), 0, 0)), Code.NOT_FOUND,
+        assertRefused(bump(COIN, 253, 0), Code.FAILED_PRECONDITION, "pays 100 sat");
+        assertRefused(bump(COIN, 2_500, 1_000), Code.FAILED_PRECONDITION, "more than 1000 sat");
+        assertRefused(bump(COIN, 900_000, 0), Code.FAILED_PRECONDITION, "more than 50000 sat");
+        assertRefused(bump(TestStates.funding(1), 0, 0), Code.NOT_FOUND,
                 "the passed output does not belong to the wallet");
         hub.wallet.coins = List.of(new Wallet.Coin(new Unspent(COIN, 100_000, TestStates.CLOSE_SCRIPT, 590, 11),
                 "bcrt1q", false));
-        assertRefused(transactions.raiseFee(raise(COIN, 0, 0)), Code.FAILED_PRECONDITION, "in a block already");
+        assertRefused(bump(COIN, 0, 0), Code.FAILED_PRECONDITION, "in a block already");
         assertThat(hub.chain.published).isEmpty();
     }
 
     /** Fees went on rising: what is asked for now is more than both pay together, and less than the child alone. */
     @Test
     void aFeeIsRaisedASecondTime() throws Exception {
-        TestHub.get(transactions.raiseFee(raise(COIN, 5_000, 0)));
+        TestHub.get(bump(COIN, 5_000, 0));
         Bytes raw = hub.chain.published.getLast();
         ChainTransaction child = ChainTransaction.parse(raw);
         long leftSat = child.outputs().getFirst().amountSat();
@@ -198,7 +194,7 @@ class TransactionCallsTest {
         OutPoint coin = new OutPoint(child.txid(), 0);
         hub.wallet.coins = List.of(new Wallet.Coin(new Unspent(coin, leftSat, TestStates.CLOSE_SCRIPT, 0, 0),
                 "bcrt1q", false));
-        TestHub.get(transactions.raiseFee(raise(coin, 6_000, 0)));
+        TestHub.get(bump(coin, 6_000, 0));
     }
 
     /** The wallet splits its change. Who has lost the answer is told that the output is not there, and sees others. */
@@ -208,11 +204,11 @@ class TransactionCallsTest {
         Bytes32 txid = raised(parent.outPoint(0), 100_000, 25_000).txid();
         haveOnly(parent.outPoint(1));
 
-        assertRefused(transactions.raiseFee(raise(parent.outPoint(1), 25_000, 0)), Code.FAILED_PRECONDITION,
+        assertRefused(bump(parent.outPoint(1), 25_000, 0), Code.FAILED_PRECONDITION,
                 txid.reversed() + " pays for it already");
         assertThat(hub.chain.published).hasSize(2);
         // What that has left may be too little for a much higher rate.
-        TestHub.get(transactions.raiseFee(raise(parent.outPoint(1), 60_000, 90_000)));
+        TestHub.get(bump(parent.outPoint(1), 60_000, 90_000));
     }
 
     /** The fee was raised twice, as the guide says, and the second answer is lost. */
@@ -223,7 +219,7 @@ class TransactionCallsTest {
         ChainTransaction second = raised(child.outPoint(0), child.outputs().getFirst().amountSat(), 25_000);
         haveOnly(parent.outPoint(1));
 
-        assertRefused(transactions.raiseFee(raise(parent.outPoint(1), 25_000, 0)), Code.FAILED_PRECONDITION,
+        assertRefused(bump(parent.outPoint(1), 25_000, 0), Code.FAILED_PRECONDITION,
                 second.txid().reversed() + " pays for it already");
         raised(second.outPoint(0), second.outputs().getFirst().amountSat(), 30_000);
     }
@@ -236,7 +232,7 @@ class TransactionCallsTest {
         ChainTransaction second = raised(parent.outPoint(1), 100_000, 25_000);
         haveOnly(first.outPoint(0));
 
-        assertRefused(transactions.raiseFee(raise(first.outPoint(0), 25_000, 0)), Code.FAILED_PRECONDITION,
+        assertRefused(bump(first.outPoint(0), 25_000, 0), Code.FAILED_PRECONDITION,
                 second.txid().reversed() + " pays for it already");
         raised(second.outPoint(0), second.outputs().getFirst().amountSat(), 30_000);
     }
@@ -248,11 +244,11 @@ class TransactionCallsTest {
         CompletableFuture<Void> taken = new CompletableFuture<>();
         hub.chain.judged = taken;
         haveOnly(parent.outPoint(0));
-        CompletionStage<Bytes32> first = transactions.raiseFee(raise(parent.outPoint(0), 25_000, 0));
+        CompletionStage<Bytes32> first = bump(parent.outPoint(0), 25_000, 0);
         hub.channel.awaitAssert(Duration.ofMinutes(1), () -> assertThat(hub.chain.published).hasSize(2));
         ChainTransaction child = ChainTransaction.parse(hub.chain.published.getLast());
         haveOnly(parent.outPoint(1));
-        CompletionStage<Bytes32> second = transactions.raiseFee(raise(parent.outPoint(1), 25_000, 0));
+        CompletionStage<Bytes32> second = bump(parent.outPoint(1), 25_000, 0);
         // It reads the list twice before it asks the mempool.
         hub.awaitWritten();
         hub.awaitWritten();
@@ -271,7 +267,7 @@ class TransactionCallsTest {
         ChainTransaction child = raised(second.outPoint(0), 100_000, 5_000);
         haveOnly(first.outPoint(0));
 
-        assertRefused(transactions.raiseFee(raise(first.outPoint(0), 5_000, 0)), Code.FAILED_PRECONDITION,
+        assertRefused(bump(first.outPoint(0), 5_000, 0), Code.FAILED_PRECONDITION,
                 child.txid().reversed() + " pays for it already");
     }
 
@@ -282,7 +278,7 @@ class TransactionCallsTest {
         ChainTransaction child = raised(first.outPoint(0), 100_000, 5_000);
         haveOnly(second.outPoint(0));
 
-        assertRefused(transactions.raiseFee(raise(second.outPoint(0), 5_000, 0)), Code.FAILED_PRECONDITION,
+        assertRefused(bump(second.outPoint(0), 5_000, 0), Code.FAILED_PRECONDITION,
                 child.txid().reversed() + " pays for it already");
     }
 
@@ -325,7 +321,7 @@ class TransactionCallsTest {
     /** The child that is made of this coin, as the wallet's list and the mempool have it. */
     private ChainTransaction raised(OutPoint coin, long sat, int feerate) throws Exception {
         haveOnly(coin);
-        TestHub.get(transactions.raiseFee(raise(coin, feerate, 0)));
+        TestHub.get(bump(coin, feerate, 0));
         return waits(ChainTransaction.parse(hub.chain.published.getLast()), sat);
     }
 
@@ -357,12 +353,12 @@ class TransactionCallsTest {
     void aDepositThatPaysEnoughIsNotPaidForAgain() throws Exception {
         hub.tables.transactions().put(new WalletTransactions.Row(TXID, 0, Bytes32.ZEROES, 1_000, 100_000, 0, false,
                 new BitSet(), BitSet.valueOf(new long[] {1}), RAW));
-        assertRefused(transactions.raiseFee(raise(COIN, 10_000, 0)), Code.FAILED_PRECONDITION, "only who has made it");
+        assertRefused(bump(COIN, 10_000, 0), Code.FAILED_PRECONDITION, "only who has made it");
         Unconfirmed deposit = new Unconfirmed(37_800, 475_000);
         hub.chain.mempool.put(TXID, new Unmined(deposit, deposit));
-        assertRefused(transactions.raiseFee(raise(COIN, 10_000, 0)), Code.FAILED_PRECONDITION, "no less than");
+        assertRefused(bump(COIN, 10_000, 0), Code.FAILED_PRECONDITION, "no less than");
         assertThat(hub.chain.published).isEmpty();
-        TestHub.get(transactions.raiseFee(raise(COIN, 12_900, 0)));
+        TestHub.get(bump(COIN, 12_900, 0));
         long left = ChainTransaction.parse(hub.chain.published.getLast()).outputs().getFirst().amountSat();
         assertThat(100_000 - left).as("what is missing, and the child's own").isBetween(12_620L, 20_000L);
     }
@@ -371,11 +367,11 @@ class TransactionCallsTest {
     void aForcedCloseIsHastenedWhileItWaits() throws Exception {
         OutPoint funding = TestStates.funding(1);
         ChannelState normal = hub.show(1, TestStates.normal(1));
-        assertRefused(transactions.hastenClose(funding, 5_000, 900), Code.FAILED_PRECONDITION, "waits for a block");
+        assertRefused(hub.bumps.bumpClose(funding, 5_000, 900), Code.FAILED_PRECONDITION, "waits for a block");
         hub.show(1, normal.apply(new Event.ForceCloseStarted("asked", RAW)));
-        assertThat(hub.orderOf(transactions.hastenClose(funding, 5_000, 900)))
+        assertThat(hub.orderOf(hub.bumps.bumpClose(funding, 5_000, 900)))
                 .isEqualTo(new ChannelCommand.Tell(new Command.Hasten(5_000, 900)));
-        assertThatThrownBy(() -> transactions.hastenClose(funding, 5_000, 0)).isInstanceOf(Refused.class)
+        assertThatThrownBy(() -> hub.bumps.bumpClose(funding, 5_000, 0)).isInstanceOf(Refused.class)
                 .hasMessageContaining("budget must say what it may cost");
     }
 
@@ -392,7 +388,7 @@ class TransactionCallsTest {
         hub.show(1, hub.show(1, TestStates.normal(1)).apply(new Event.ForceCloseStarted("asked", commitment)));
         hub.wallet.holds(utxos, eachSat, FakeSigner.SCRIPT);
 
-        assertRefused(transactions.hastenClose(TestStates.funding(1), 7_500, budgetSat), Code.FAILED_PRECONDITION,
+        assertRefused(hub.bumps.bumpClose(TestStates.funding(1), 7_500, budgetSat), Code.FAILED_PRECONDITION,
                 told);
     }
 
@@ -403,28 +399,27 @@ class TransactionCallsTest {
         hub.show(1, hub.show(1, TestStates.normal(1)).apply(new Event.ForceCloseStarted("asked", commitment)));
         hub.wallet.holds(1, 5_000_000, FakeSigner.SCRIPT);
 
-        assertRefused(transactions.hastenClose(TestStates.funding(1), 800_000, 2_000_000), Code.FAILED_PRECONDITION,
+        assertRefused(hub.bumps.bumpClose(TestStates.funding(1), 800_000, 2_000_000), Code.FAILED_PRECONDITION,
                 "900000 sat that the close brings us: the highest feerate that would do is 3030 sat/vB");
     }
 
     /** Its parent pays 100 sat, and the two weigh 773. */
     @Test
     void aChildThatWouldCostTooMuchIsRefusedWithTheHighestFeerate() {
-        assertRefused(transactions.raiseFee(new TransactionApi.RaiseFee(COIN, OptionalInt.of(250_000),
-                OptionalInt.empty(), OptionalLong.empty())), Code.FAILED_PRECONDITION, "would do is 259 sat/vB");
+        assertRefused(bump(COIN, 250_000, 0), Code.FAILED_PRECONDITION, "would do is 259 sat/vB");
     }
 
     /** The transaction has 110 vB. */
     @Test
     void sendingAllIsRefusedWithTheHighestFeerateThatLeavesMoreThanItsFee() throws Exception {
-        String address = TestHub.get(hub.walletCalls.newAddress());
+        String address = TestHub.get(hub.walletQueries.newAddress(false));
         hub.wallet.holds(1, 15_000, FakeSigner.SCRIPT);
         for (int satPerVbyte : new int[] {69, 160, 4_000}) {
-            assertRefused(hub.walletCalls.send(all(address, satPerVbyte)),
+            assertRefused(hub.transactions.sendCoins(all(address, satPerVbyte)),
                     Code.INVALID_ARGUMENT, "the highest feerate that would do is 68 sat/vB");
         }
         assertThat(hub.wallet.lastSentSat).isZero();
-        TestHub.get(hub.walletCalls.send(all(address, 68)));
+        TestHub.get(hub.transactions.sendCoins(all(address, 68)));
         assertThat(hub.wallet.lastSentSat).isPositive();
     }
 
@@ -432,7 +427,7 @@ class TransactionCallsTest {
     void tinyUtxosPromiseNoHighFeerate() throws Exception {
         hub.show(1, TestStates.normal(1));
         hub.wallet.holds(19_600, 1_000, FakeSigner.SCRIPT);
-        WalletBalance balance = TestHub.get(hub.walletCalls.balance());
+        WalletBalance balance = TestHub.get(hub.walletQueries.balance());
         assertThat(balance.promisedSatPerVbyte()).isBetween(1.0, 4.0);
         assertThat(balance.uncountedSat()).isEqualTo(19_600_000);
     }

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.SendCoins;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.rpc.TransactionCalls.SendCoins;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.units.Bytes32;
@@ -28,7 +28,7 @@ class UncertainPaymentTest {
     @Test
     void whoMayHavePaidIsNotToldThatNothingHappened() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
-            isNotCalledUnpaid(hub, hub.walletCalls::send);
+            isNotCalledUnpaid(hub, hub.transactions::sendCoins);
         }
     }
 
@@ -43,7 +43,7 @@ class UncertainPaymentTest {
     }
 
     private static void isNotCalledUnpaid(TestHub hub, Function<SendCoins, CompletionStage<?>> send) throws Exception {
-        String address = TestHub.get(hub.walletCalls.newAddress());
+        String address = TestHub.get(hub.walletQueries.newAddress(false));
         hub.wallet.chainIsSilent = true;
         assertThatThrownBy(() -> TestHub.get(send.apply(
                 new SendCoins(address, 20_000, false, OptionalInt.empty(), "", CoinChoice.ANY))))
@@ -60,9 +60,9 @@ class UncertainPaymentTest {
     @Test
     void aWalletThatStillReadsTheChainIsGivenNoPaymentForLater() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
-            String address = TestHub.get(hub.walletCalls.newAddress());
+            String address = TestHub.get(hub.walletQueries.newAddress(false));
             hub.wallet.readsTheChain = true;
-            assertThatThrownBy(() -> TestHub.get(hub.walletCalls.send(
+            assertThatThrownBy(() -> TestHub.get(hub.transactions.sendCoins(
                     new SendCoins(address, 20_000, false, OptionalInt.empty(), "", CoinChoice.ANY))))
                     .cause().isInstanceOfSatisfying(Refused.class, refused ->
                             assertThat(refused.code()).as("it may be repeated").isEqualTo(Refused.Code.UNAVAILABLE))
@@ -83,10 +83,10 @@ class UncertainPaymentTest {
 
     private long sweptSat(boolean leaves) throws Exception {
         try (TestHub hub = new TestHub(folder)) {
-            String address = TestHub.get(hub.walletCalls.newAddress());
+            String address = TestHub.get(hub.walletQueries.newAddress(false));
             hub.wallet.counts = new CompletableFuture<>();
-            CompletionStage<Bytes32> answer =
-                    hub.walletCalls.send(new SendCoins(address, 0, true, OptionalInt.empty(), "", CoinChoice.ANY));
+            CompletionStage<Bytes32> answer = hub.transactions.sendCoins(
+                    new SendCoins(address, 0, true, OptionalInt.empty(), "", CoinChoice.ANY));
             assertThat(hub.wallet.counts.getNumberOfDependents()).as("who waits for the balance").isPositive();
             if (leaves) {
                 answer.toCompletableFuture().cancel(false);
@@ -101,10 +101,10 @@ class UncertainPaymentTest {
     @Test
     void allIsNotSentForWhoHasLeftWhileItsFeeWasFound() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
-            String address = TestHub.get(hub.walletCalls.newAddress());
+            String address = TestHub.get(hub.walletQueries.newAddress(false));
             hub.wallet.refuses = new CompletableFuture<>();
-            CompletionStage<Bytes32> answer =
-                    hub.walletCalls.send(new SendCoins(address, 0, true, OptionalInt.empty(), "", CoinChoice.ANY));
+            CompletionStage<Bytes32> answer = hub.transactions.sendCoins(
+                    new SendCoins(address, 0, true, OptionalInt.empty(), "", CoinChoice.ANY));
             assertThat(hub.wallet.refuses.getNumberOfDependents()).as("who waits for the first try").isPositive();
             answer.toCompletableFuture().cancel(false);
             hub.wallet.refuses.complete(null);
@@ -118,11 +118,11 @@ class UncertainPaymentTest {
     @Test
     void whatWasPaidIsFoundAgainWithoutFeeEstimates() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
-            String address = TestHub.get(hub.walletCalls.newAddress());
+            String address = TestHub.get(hub.walletQueries.newAddress(false));
             SendCoins payment = new SendCoins(address, 20_000, false, OptionalInt.empty(), "x", CoinChoice.ANY);
-            Bytes32 paid = TestHub.get(hub.walletCalls.send(payment));
+            Bytes32 paid = TestHub.get(hub.transactions.sendCoins(payment));
             hub.view.feeRatesAreOld();
-            assertThat(TestHub.get(hub.walletCalls.send(payment))).isEqualTo(paid);
+            assertThat(TestHub.get(hub.transactions.sendCoins(payment))).isEqualTo(paid);
         }
     }
 }

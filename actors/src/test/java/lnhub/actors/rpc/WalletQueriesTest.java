@@ -7,13 +7,12 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import lnhub.actors.api.Refused;
-import lnhub.actors.api.WalletApi;
-import lnhub.actors.api.WalletApi.Span;
 import lnhub.actors.chain.Unmined;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.rpc.TransactionQueries.Listed;
+import lnhub.actors.rpc.TransactionQueries.Range;
+import lnhub.actors.rpc.WalletQueries.FeeEstimate;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.claims.ClaimRequest;
 import lnhub.protocol.units.Bytes;
@@ -25,12 +24,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WalletQueriesTest {
-    private static final Span ALL = new Span(0, Integer.MAX_VALUE, true, false, 0, 10);
+    private static final Range ALL = new Range(0, Integer.MAX_VALUE, true);
 
     @TempDir
     private Path folder;
     private TestHub hub;
-    private WalletApi wallet;
+    private WalletQueries wallet;
 
     @BeforeEach
     void start() throws Exception {
@@ -51,7 +50,7 @@ class WalletQueriesTest {
     @Test
     void coinsThatArePromisedAreNotFree() throws Exception {
         hub.wallet.coins = List.of(coin(700, false), coin(900, true));
-        assertThat(TestHub.get(wallet.unspent())).extracting(WalletApi.Coin::amountSat).containsExactly(700L);
+        assertThat(TestHub.get(wallet.utxos())).containsExactly(coin(700, false));
     }
 
     private static Wallet.Coin coin(int n, long sat) {
@@ -64,24 +63,24 @@ class WalletQueriesTest {
     void aPaymentCostsWhatItsCoinsAndOutputsWeigh() throws Exception {
         hub.wallet.coins = List.of(coin(1, 90_000), coin(2, 40_000), coin(3, 30_000));
         String address = "bcrt1" + TestStates.CLOSE_SCRIPT.toHex();
-        WalletApi.Cost one = TestHub.get(wallet.costOf(Map.of(address, 30_000L), 6, 1));
-        assertThat(one).isEqualTo(new WalletApi.Cost((562 * TestStates.FEERATE + 999) / 1000, TestStates.FEERATE,
-                List.of(TestStates.funding(2))));
-        WalletApi.Cost two = TestHub.get(wallet.costOf(Map.of(address, 100_000L), 6, 1));
-        assertThat(two.coins()).containsExactly(TestStates.funding(1), TestStates.funding(2));
-        assertThatThrownBy(() -> TestHub.get(wallet.costOf(Map.of(address, 160_000L), 6, 1)))
+        assertThat(estimate(address, 30_000, 1)).isEqualTo(new FeeEstimate((562 * TestStates.FEERATE + 999) / 1000,
+                List.of(coin(2, 40_000).output())));
+        assertThat(estimate(address, 100_000, 1).inputs()).extracting(Unspent::amountSat)
+                .containsExactly(90_000L, 40_000L);
+        assertThatThrownBy(() -> estimate(address, 160_000, 1))
                 .hasMessageContaining("insufficient funds available to construct transaction: 160000 sat are free");
-        assertThatThrownBy(() -> TestHub.get(wallet.costOf(Map.of(address, 30_000L), 6, 12)))
+        assertThatThrownBy(() -> estimate(address, 30_000, 12))
                 .hasMessageContaining("0 sat are free");
-        assertThatThrownBy(() -> wallet.costOf(Map.of(), 6, 1)).hasMessageContaining("must be 1 to 1000");
-        assertThatThrownBy(() -> wallet.costOf(Map.of("1x", 5L), 6, 1)).hasMessageContaining("no regtest address");
+        assertThatThrownBy(() -> wallet.estimateFee(Map.of(), 253, 1)).hasMessageContaining("must be 1 to 1000");
+        assertThatThrownBy(() -> estimate("1x", 5, 1)).hasMessageContaining("no regtest address");
     }
 
-    @Test
-    void feesAreEstimatedAsForChannels() {
-        assertThat(wallet.feeWithin(6)).isEqualTo(new WalletApi.FeeEstimate(TestStates.FEERATE, 253));
-        assertThatThrownBy(() -> wallet.feeWithin(0)).isInstanceOf(Refused.class)
-                .hasMessageContaining("must be 1 to 1008");
+    private FeeEstimate estimate(String address, long sat, int confirmations) throws Exception {
+        return TestHub.get(wallet.estimateFee(Map.of(address, sat), TestStates.FEERATE, confirmations));
+    }
+
+    private List<Listed> all() throws Exception {
+        return TestHub.get(hub.transactionQueries.page(ALL, 0, 10));
     }
 
     /** A transaction with one input, whose last witness item is this, and one output to a key. */
@@ -115,23 +114,18 @@ class WalletQueriesTest {
 
         for (boolean reachable : List.of(true, false)) {
             hub.chain.reachable = reachable;
-            assertThat(TestHub.get(wallet.transactions(ALL))).extracting(WalletApi.Transaction::feeSat)
-                    .containsExactly(feeSat);
+            assertThat(all()).extracting(Listed::feeSat).containsExactly(feeSat);
         }
     }
 
     @Test
     void aClaimIsNotWhatClosedItsChannel() throws Exception {
-        assertThatThrownBy(() -> TestHub.get(wallet.transactions(ALL))).hasMessageContaining("listtransactions");
+        assertThatThrownBy(this::all).hasMessageContaining("listtransactions");
         hub.tables.transactions().begin();
         add(1, FakeChain.HEIGHT - 1, "52" + "ab".repeat(69) + "ae");
         add(2, 0, "76a9");
-        List<WalletApi.Transaction> all = TestHub.get(wallet.transactions(ALL));
-        assertThat(all).extracting(WalletApi.Transaction::confirmations).containsExactly(2, 0);
-        assertThat(all.getFirst().outputs()).containsExactly(new WalletApi.Output(1_000, TestStates.CLOSE_SCRIPT,
-                Optional.of("bcrt1q4w46h2at4w46h2at4w46h2at4w46h2atzmxqe2"), true));
-        assertThat(all.getFirst().inputs().getFirst().ours()).isFalse();
-        assertThat(TestHub.get(wallet.transactions(new Span(0, Integer.MAX_VALUE, true, true, 0, 10))))
-                .extracting(WalletApi.Transaction::txid).containsExactly(TestStates.bytes32(2));
+        assertThat(all()).extracting(Listed::confirmations).containsExactly(2, 0);
+        assertThat(TestHub.get(hub.transactionQueries.sweeps(0))).extracting(sweep -> sweep.row().txid())
+                .containsExactly(TestStates.bytes32(2));
     }
 }

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.OptionalInt;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
-import lnhub.actors.api.SendCoins;
 import lnhub.actors.funding.OpenOrder;
 import lnhub.actors.funding.OpenUpdate;
+import lnhub.actors.rpc.TransactionCalls.SendCoins;
 import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.transactions.CoinChoice;
 import org.junit.jupiter.api.Test;
@@ -27,15 +27,15 @@ class WithoutFeeEstimatesTest {
     void nothingIsPaidAtTheRateOfLastWeek() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
             hub.view.feeRatesAreOld();
-            String address = TestHub.get(hub.walletCalls.newAddress());
-            assertThatThrownBy(() -> TestHub.get(hub.walletCalls.send(
+            String address = TestHub.get(hub.walletQueries.newAddress(false));
+            assertThatThrownBy(() -> TestHub.get(hub.transactions.sendCoins(
                     new SendCoins(address, 20_000, false, OptionalInt.empty(), "", CoinChoice.ANY))))
                     .cause().isInstanceOfSatisfying(Refused.class, refused -> {
                         assertThat(refused.code()).isEqualTo(Code.UNAVAILABLE);
                         assertThat(refused).hasMessageContaining("name a fee rate");
                     });
             assertThat(hub.wallet.lastSentSat).isZero();
-            TestHub.get(hub.walletCalls.send(
+            TestHub.get(hub.transactions.sendCoins(
                     new SendCoins(address, 20_000, false, OptionalInt.of(2_500), "", CoinChoice.ANY)));
             assertThat(hub.wallet.lastSentSat).isEqualTo(20_000);
         }

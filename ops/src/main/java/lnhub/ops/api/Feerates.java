@@ -1,24 +1,35 @@
 package lnhub.ops.api;
 
+import java.util.OptionalInt;
+import lnhub.actors.chain.ChainView;
 import lnhub.actors.rpc.WalletQueries;
+import lnhub.actors.services.ChosenFeerate;
 import lnhub.actors.services.Refusals;
 
 /** The chain's feerate estimates for the {@code target_conf} of requests, in satoshi per 1,000 weight units. */
 public final class Feerates {
-    private final WalletQueries wallet;
+    /** In blocks: bitcoind estimates no further. */
+    public static final int MAX_TARGET = 1_008;
+
+    private final ChainView chain;
+
+    public Feerates(ChainView chain) {
+        this.chain = chain;
+    }
 
     public Feerates(WalletQueries wallet) {
-        this.wallet = wallet;
+        this(wallet.chain());
     }
 
     public int within(int blocks) {
-        return wallet.feeWithin(blocks).perKw();
+        Refusals.within("the number of blocks", blocks, 1, MAX_TARGET);
+        return chain.feerateWithin(blocks);
     }
 
     /** For what the wallet pays: 0 while there are no estimates, so that only a repeated request succeeds. */
     public int current(int blocks) {
         int estimate = within(blocks);
-        return wallet.lacksEstimates() ? 0 : estimate;
+        return chain.lacksFeeRates() ? 0 : estimate;
     }
 
     /** Where the node would go on without a feerate: refused while there are no estimates. */
@@ -29,14 +40,11 @@ public final class Feerates {
 
     /** Below it nothing is relayed. */
     public int minimum() {
-        return wallet.feeWithin(1).leastPerKw();
+        return chain.mempoolMinimum();
     }
 
     /** Also for a mere question, since programs go on to pay the feerate that they are told. */
     public void requireEstimates() {
-        if (wallet.lacksEstimates()) {
-            throw Refusals.unavailable("bitcoind has no fee estimates at the moment, and this request did nothing:"
-                    + " name a fee rate, or ask again after some blocks");
-        }
+        ChosenFeerate.checkKnown(OptionalInt.empty(), chain);
     }
 }

@@ -54,7 +54,7 @@ class ChannelAcceptorTest {
         hub = new TestHub(folder);
         server = TestAccess.serve(Rpcs.of(
                 new FundingService(hub.fundingCalls, hub.services.channels().acceptors(),
-                        new Feerates(hub.walletQueries), new OpenStreams())), folder);
+                        new Feerates(hub.view), new OpenStreams())), folder);
         channel = TestAccess.channel(server.address(), ClientAccess.of(folder));
         responses = LightningGrpc.newStub(channel).channelAcceptor(new StreamObserver<>() {
             @Override

@@ -24,7 +24,7 @@ abstract class ChannelApiFixture extends HubFixture {
     void serve(@TempDir Path folder) throws IOException {
         server = TestAccess.serve(Rpcs.of(
                 new ChannelService(hub.channelQueries, hub.closeCalls,
-                        new AliasQueries(hub.services), new Feerates(hub.walletQueries), new OpenStreams()),
+                        new AliasQueries(hub.services), new Feerates(hub.view), new OpenStreams()),
                 new BackupService(hub.backups, new OpenStreams())), folder);
         connection = TestAccess.channel(server.address(), ClientAccess.of(folder));
         lightning = LightningGrpc.newBlockingStub(connection);

@@ -66,13 +66,12 @@ class MissingEstimatesTest {
         hub.view.feeRatesAreOld();
         server = TestAccess.serve(Rpcs.of(
                 new ChannelService(hub.channelQueries, hub.closeCalls,
-                        new AliasQueries(hub.services), new Feerates(hub.walletQueries), new OpenStreams()),
+                        new AliasQueries(hub.services), new Feerates(hub.view), new OpenStreams()),
                 new FundingService(hub.fundingCalls, hub.services.channels().acceptors(),
-                        new Feerates(hub.walletQueries), new OpenStreams()),
-                new WalletService(hub.walletQueries, hub.walletCalls, new Feerates(hub.walletQueries)),
-                new TransactionService(hub.walletQueries, hub.walletCalls, hub.transactions,
-                        new Feerates(hub.walletQueries), new OpenStreams()),
-                new PsbtService(hub.psbts, new Feerates(hub.walletQueries))), folder);
+                        new Feerates(hub.view), new OpenStreams()),
+                new WalletService(hub.walletQueries, new Feerates(hub.view)),
+                new TransactionService(hub.transactions, hub.jointPayment, hub.bumps, new Feerates(hub.view)),
+                new PsbtService(hub.psbts, new Feerates(hub.view))), folder);
         channel = TestAccess.channel(server.address(), ClientAccess.of(folder));
         lightning = LightningGrpc.newBlockingStub(channel);
         wallet = WalletKitGrpc.newBlockingStub(channel);

@@ -1,28 +1,27 @@
 package lnhub.ops.service.wallet;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.function.IntUnaryOperator;
-import lnhub.actors.api.PsbtApi;
-import lnhub.actors.api.PsbtApi.Fund;
-import lnhub.actors.api.PsbtApi.Template;
-import lnhub.actors.api.TransactionApi.SendOutputs;
+import lnhub.actors.funding.PsbtCalls;
+import lnhub.actors.funding.PsbtCalls.Fund;
+import lnhub.actors.funding.PsbtCalls.Template;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.lnrpc.OutPoint;
 import lnhub.ops.walletrpc.FundPsbtRequest;
-import lnhub.ops.walletrpc.FundPsbtResponse;
 import lnhub.ops.walletrpc.PsbtCoinSelect;
-import lnhub.ops.walletrpc.SendOutputsRequest;
 import lnhub.ops.walletrpc.TxTemplate;
 import lnhub.ops.walletrpc.UtxoLease;
-import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
-/** Transactions that others sign too, in lnd's messages. */
+/** PSBTs and leases in lnd's messages. */
 final class PsbtMessages {
+    /** Under which lnd, and lncli, lease UTXOs when the client gives no id. */
+    private static final Bytes32 LND_LEASE_ID =
+            Bytes32.fromHex("ede19a92ed321a4705f8a1cccc1d4f6182545d4bb4fae08bd5937831b7e38f98");
     private static final int LEAST_PER_KW = 253;
     private static final int MOST_PER_KW = 25_000_000;
 
@@ -40,31 +39,21 @@ final class PsbtMessages {
     static Fund fund(FundPsbtRequest request, IntUnaryOperator feeWithin) {
         Requests.refuse(request, "coin_selection_strategy");
         WalletMessages.checkAccount(request.getAccount());
-        long seconds = request.getLockExpirationSeconds();
         if (!(request.getMaxFeeRatio() >= 0)) {
             throw Requests.invalid("max_fee_ratio must be 0 or more, got " + request.getMaxFeeRatio());
         }
         return new Fund(template(request), feerate(request, feeWithin),
                 CoinWishes.leastConfirmations(request.getMinConfs(), request.getSpendUnconfirmed()),
                 request.getMaxFeeRatio(),
-                Requests.optional32("custom_lock_id", request.getCustomLockId()).orElse(PsbtApi.USUAL_NAME),
-                seconds == 0 ? PsbtApi.USUAL_LEASE_S : seconds);
+                Requests.optional32("custom_lock_id", request.getCustomLockId()).orElse(LND_LEASE_ID),
+                leaseSeconds(request.getLockExpirationSeconds()));
     }
 
-    /** Whoever names no fee rate pays as the chain estimates. */
-    static SendOutputs sendOutputs(SendOutputsRequest request) {
-        Requests.refuse(request, "coin_selection_strategy");
-        if (request.getOutputsCount() == 0) {
-            throw Requests.invalid("must specify at least one output to create");
-        }
-        return new SendOutputs(request.getOutputsList().stream().map(output -> new TransactionOutput(
-                Requests.checkSat("outputs.value", output.getValue()),
-                Bytes.wrap(output.getPkScript().toByteArray()))).toList(),
-                request.getSatPerKw() == 0 ? OptionalInt.empty() : OptionalInt.of(perKw(request.getSatPerKw())),
-                CoinWishes.leastConfirmations(request.getMinConfs(), request.getSpendUnconfirmed()));
+    static long leaseSeconds(long seconds) {
+        return seconds == 0 ? PsbtCalls.USUAL_LEASE_S : seconds;
     }
 
-    private static int perKw(long satPerKw) {
+    static int perKw(long satPerKw) {
         return Requests.within("sat_per_kw", satPerKw, LEAST_PER_KW, MOST_PER_KW);
     }
 
@@ -107,15 +96,10 @@ final class PsbtMessages {
                 "fee definition missing, need to specify either target_conf, sat_per_vbyte or sat_per_kw"));
     }
 
-    static FundPsbtResponse funded(PsbtApi.Funded funded) {
-        return FundPsbtResponse.newBuilder().setFundedPsbt(Messages.bytes(funded.psbt()))
-                .setChangeOutputIndex(funded.change())
-                .addAllLockedUtxos(funded.leased().stream().map(PsbtMessages::lease).toList()).build();
-    }
-
-    static UtxoLease lease(PsbtApi.LeasedCoin coin) {
-        return UtxoLease.newBuilder().setId(Messages.bytes(coin.name()))
-                .setOutpoint(WalletMessages.outPoint(coin.outPoint())).setExpiration(coin.untilS())
-                .setPkScript(Messages.bytes(coin.scriptPubkey())).setValue(coin.amountSat()).build();
+    static List<UtxoLease> leases(List<PsbtCalls.Leased> leases) {
+        return leases.stream().map(leased -> UtxoLease.newBuilder().setId(Messages.bytes(leased.lease().name()))
+                .setOutpoint(WalletMessages.outPoint(leased.utxo().outPoint())).setExpiration(leased.lease().untilS())
+                .setPkScript(Messages.bytes(leased.utxo().scriptPubkey())).setValue(leased.utxo().amountSat()).build())
+                .toList();
     }
 }

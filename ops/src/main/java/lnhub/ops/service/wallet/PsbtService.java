@@ -1,9 +1,8 @@
 package lnhub.ops.service.wallet;
 
 import com.google.protobuf.ByteString;
-import io.grpc.stub.StreamObserver;
-import lnhub.actors.api.PsbtApi;
-import lnhub.ops.api.Answers;
+import java.util.concurrent.CompletionStage;
+import lnhub.actors.funding.PsbtCalls;
 import lnhub.ops.api.Feerates;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
@@ -28,70 +27,65 @@ import lnhub.protocol.units.Bytes32;
 
 /** PSBTs, and leases of the UTXOs that pay for them. */
 public final class PsbtService implements RpcService {
-    private final PsbtApi psbts;
+    private final PsbtCalls psbts;
     private final Feerates feerates;
 
-    public PsbtService(PsbtApi psbts, Feerates feerates) {
+    public PsbtService(PsbtCalls psbts, Feerates feerates) {
         this.psbts = psbts;
         this.feerates = feerates;
     }
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(WalletKitGrpc.getLeaseOutputMethod(), this::leaseOutput);
-        rpcs.streaming(WalletKitGrpc.getReleaseOutputMethod(), this::releaseOutput);
-        rpcs.streaming(WalletKitGrpc.getListLeasesMethod(), this::listLeases);
-        rpcs.streaming(WalletKitGrpc.getFundPsbtMethod(), this::fundPsbt);
-        rpcs.streaming(WalletKitGrpc.getSignPsbtMethod(), this::signPsbt);
-        rpcs.streaming(WalletKitGrpc.getFinalizePsbtMethod(), this::finalizePsbt);
+        rpcs.unary(WalletKitGrpc.getLeaseOutputMethod(), this::leaseOutput);
+        rpcs.unary(WalletKitGrpc.getReleaseOutputMethod(), this::releaseOutput);
+        rpcs.unary(WalletKitGrpc.getListLeasesMethod(), this::listLeases);
+        rpcs.unary(WalletKitGrpc.getFundPsbtMethod(), this::fundPsbt);
+        rpcs.unary(WalletKitGrpc.getSignPsbtMethod(), this::signPsbt);
+        rpcs.unary(WalletKitGrpc.getFinalizePsbtMethod(), this::finalizePsbt);
     }
 
     private static Bytes32 id(ByteString id) {
         return Requests.optional32("id", id).orElseThrow(() -> Requests.invalid("id must be 32 random bytes"));
     }
 
-    private void leaseOutput(LeaseOutputRequest request, StreamObserver<LeaseOutputResponse> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request);
-            long seconds = request.getExpirationSeconds();
-            return psbts.lease(id(request.getId()), PsbtMessages.outPoint("outpoint", request.getOutpoint()),
-                    seconds == 0 ? PsbtApi.USUAL_LEASE_S : seconds);
-        }, until -> LeaseOutputResponse.newBuilder().setExpiration(until).build());
+    private CompletionStage<LeaseOutputResponse> leaseOutput(LeaseOutputRequest request) {
+        Requests.refuse(request);
+        return psbts.lease(id(request.getId()), PsbtMessages.outPoint("outpoint", request.getOutpoint()),
+                        PsbtMessages.leaseSeconds(request.getExpirationSeconds()))
+                .thenApply(until -> LeaseOutputResponse.newBuilder().setExpiration(until).build());
     }
 
-    private void releaseOutput(ReleaseOutputRequest request, StreamObserver<ReleaseOutputResponse> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request);
-            OutPoint coin = PsbtMessages.outPoint("outpoint", request.getOutpoint());
-            return psbts.endLease(id(request.getId()), coin).thenApply(done -> coin);
-        }, coin -> ReleaseOutputResponse.newBuilder()
-                .setStatus("output " + Messages.outPoint(coin) + " released").build());
+    private CompletionStage<ReleaseOutputResponse> releaseOutput(ReleaseOutputRequest request) {
+        Requests.refuse(request);
+        OutPoint utxo = PsbtMessages.outPoint("outpoint", request.getOutpoint());
+        return psbts.endLease(id(request.getId()), utxo).thenApply(_ -> ReleaseOutputResponse.newBuilder()
+                .setStatus("output " + Messages.outPoint(utxo) + " released").build());
     }
 
-    private void listLeases(ListLeasesRequest request, StreamObserver<ListLeasesResponse> caller) {
-        Answers.one(caller, () -> psbts.leases(), leases -> ListLeasesResponse.newBuilder()
-                .addAllLockedUtxos(leases.stream().map(PsbtMessages::lease).toList()).build());
+    private CompletionStage<ListLeasesResponse> listLeases(ListLeasesRequest request) {
+        return psbts.leases().thenApply(leases ->
+                ListLeasesResponse.newBuilder().addAllLockedUtxos(PsbtMessages.leases(leases)).build());
     }
 
-    private void fundPsbt(FundPsbtRequest request, StreamObserver<FundPsbtResponse> caller) {
-        Answers.one(caller, () -> psbts.fund(PsbtMessages.fund(request, feerates::known)),
-                PsbtMessages::funded);
+    private CompletionStage<FundPsbtResponse> fundPsbt(FundPsbtRequest request) {
+        return psbts.fund(PsbtMessages.fund(request, feerates::known)).thenApply(funded -> FundPsbtResponse.newBuilder()
+                .setFundedPsbt(Messages.bytes(funded.psbt())).setChangeOutputIndex(funded.change())
+                .addAllLockedUtxos(PsbtMessages.leases(funded.leased())).build());
     }
 
-    private void signPsbt(SignPsbtRequest request, StreamObserver<SignPsbtResponse> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request);
-            return psbts.sign(Bytes.wrap(request.getFundedPsbt().toByteArray()));
-        }, signed -> SignPsbtResponse.newBuilder().setSignedPsbt(Messages.bytes(signed.psbt()))
-                .addAllSignedInputs(signed.inputs()).build());
+    private CompletionStage<SignPsbtResponse> signPsbt(SignPsbtRequest request) {
+        Requests.refuse(request);
+        return psbts.sign(Bytes.wrap(request.getFundedPsbt().toByteArray())).thenApply(signed ->
+                SignPsbtResponse.newBuilder().setSignedPsbt(Messages.bytes(signed.psbt().encode()))
+                        .addAllSignedInputs(signed.inputs()).build());
     }
 
-    private void finalizePsbt(FinalizePsbtRequest request, StreamObserver<FinalizePsbtResponse> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request);
-            WalletMessages.checkAccount(request.getAccount());
-            return psbts.finalise(Bytes.wrap(request.getFundedPsbt().toByteArray()));
-        }, done -> FinalizePsbtResponse.newBuilder().setSignedPsbt(Messages.bytes(done.psbt()))
-                .setRawFinalTx(Messages.bytes(done.transaction())).build());
+    private CompletionStage<FinalizePsbtResponse> finalizePsbt(FinalizePsbtRequest request) {
+        Requests.refuse(request);
+        WalletMessages.checkAccount(request.getAccount());
+        return psbts.finalizePsbt(Bytes.wrap(request.getFundedPsbt().toByteArray())).thenApply(done ->
+                FinalizePsbtResponse.newBuilder().setSignedPsbt(Messages.bytes(done.psbt()))
+                        .setRawFinalTx(Messages.bytes(done.transaction())).build());
     }
 }

@@ -1,14 +1,19 @@
 package lnhub.ops.service.wallet;
 
-import java.util.List;
 import java.util.Optional;
-import lnhub.actors.api.WalletApi;
+import java.util.function.Function;
+import lnhub.actors.rpc.TransactionQueries.Listed;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Messages;
 import lnhub.ops.lnrpc.OutputDetail;
 import lnhub.ops.lnrpc.OutputScriptType;
 import lnhub.ops.lnrpc.PreviousOutPoint;
 import lnhub.ops.lnrpc.Transaction;
+import lnhub.ops.walletrpc.GetTransactionRequest;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
 
 /** One transaction of the wallet in lnd's message. */
 final class TransactionMessages {
@@ -20,22 +25,35 @@ final class TransactionMessages {
     private TransactionMessages() {
     }
 
-    static Transaction transaction(WalletApi.Transaction tx) {
-        var message = Transaction.newBuilder().setTxHash(Messages.txid(tx.txid())).setAmount(tx.amountSat())
-                .setNumConfirmations(tx.confirmations()).setBlockHash(tx.blockHash().map(Messages::txid).orElse(""))
-                .setBlockHeight(tx.height()).setTimeStamp(tx.time().getEpochSecond()).setTotalFees(tx.feeSat())
-                .setRawTxHex(tx.raw().toHex()).setLabel(tx.label())
-                .addAllDestAddresses(tx.outputs().stream().map(WalletApi.Output::address).flatMap(Optional::stream)
-                        .toList());
-        List<WalletApi.Output> outputs = tx.outputs();
-        for (int i = 0; i < outputs.size(); i++) {
-            WalletApi.Output output = outputs.get(i);
-            message.addOutputDetails(OutputDetail.newBuilder().setOutputType(type(output.scriptPubkey()))
-                    .setAddress(output.address().orElse("")).setPkScript(output.scriptPubkey().toHex())
-                    .setOutputIndex(i).setAmount(output.amountSat()).setIsOurAddress(output.ours()));
+    static Bytes32 txid(GetTransactionRequest request) {
+        Refusals.check(request.getTxid().matches("[0-9a-fA-F]{64}"), "txid must be 64 hexadecimal digits");
+        return Bytes32.fromHex(request.getTxid()).reversed();
+    }
+
+    /** A row without its raw transaction gives no inputs and outputs. */
+    static Transaction transaction(Listed listed, Function<Bytes, Optional<String>> addressOf) {
+        var row = listed.row();
+        var message = Transaction.newBuilder().setTxHash(Messages.txid(row.txid())).setAmount(row.amountSat())
+                .setNumConfirmations(listed.confirmations())
+                .setBlockHash(listed.confirmations() == 0 ? "" : Messages.txid(row.blockHash()))
+                .setBlockHeight(row.height()).setTimeStamp(row.timeS()).setTotalFees(listed.feeSat())
+                .setRawTxHex(row.raw().toHex()).setLabel(listed.label());
+        if (row.raw().isEmpty()) {
+            return message.build();
         }
-        tx.inputs().forEach(input -> message.addPreviousOutpoints(PreviousOutPoint.newBuilder()
-                .setOutpoint(Messages.outPoint(input.outPoint())).setIsOurOutput(input.ours())));
+        ChainTransaction tx = ChainTransaction.parse(row.raw());
+        for (int i = 0; i < tx.outputs().size(); i++) {
+            TransactionOutput output = tx.outputs().get(i);
+            Optional<String> address = addressOf.apply(output.scriptPubkey());
+            address.ifPresent(message::addDestAddresses);
+            message.addOutputDetails(OutputDetail.newBuilder().setOutputType(type(output.scriptPubkey()))
+                    .setAddress(address.orElse("")).setPkScript(output.scriptPubkey().toHex())
+                    .setOutputIndex(i).setAmount(output.amountSat()).setIsOurAddress(row.ourOutputs().get(i)));
+        }
+        for (int i = 0; i < tx.inputs().size(); i++) {
+            message.addPreviousOutpoints(PreviousOutPoint.newBuilder().setIsOurOutput(row.ourInputs().get(i))
+                    .setOutpoint(Messages.outPoint(tx.inputs().get(i).outPoint())));
+        }
         return message.build();
     }
 

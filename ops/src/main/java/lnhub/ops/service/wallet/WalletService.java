@@ -1,15 +1,12 @@
 package lnhub.ops.service.wallet;
 
-import io.grpc.stub.StreamObserver;
-import java.util.concurrent.CompletableFuture;
-import lnhub.actors.rpc.WalletCalls;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 import lnhub.actors.rpc.WalletQueries;
-import lnhub.ops.api.Answers;
 import lnhub.ops.api.Feerates;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
-import lnhub.ops.lnrpc.AddressType;
 import lnhub.ops.lnrpc.EstimateFeeRequest;
 import lnhub.ops.lnrpc.EstimateFeeResponse;
 import lnhub.ops.lnrpc.LightningGrpc;
@@ -17,109 +14,101 @@ import lnhub.ops.lnrpc.ListUnspentRequest;
 import lnhub.ops.lnrpc.ListUnspentResponse;
 import lnhub.ops.lnrpc.NewAddressRequest;
 import lnhub.ops.lnrpc.NewAddressResponse;
+import lnhub.ops.lnrpc.Utxo;
 import lnhub.ops.lnrpc.WalletBalanceRequest;
 import lnhub.ops.lnrpc.WalletBalanceResponse;
-import lnhub.ops.walletrpc.ListAccountsRequest;
-import lnhub.ops.walletrpc.ListAccountsResponse;
 import lnhub.ops.walletrpc.ListAddressesRequest;
 import lnhub.ops.walletrpc.ListAddressesResponse;
 import lnhub.ops.walletrpc.WalletKitGrpc;
 
 /** The wallet's addresses, balance, UTXOs and fee estimates. */
 public final class WalletService implements RpcService {
-    /** Blocks, for who does not say. */
+    /** In blocks. */
     private static final int DEFAULT_TARGET = 6;
 
     private final WalletQueries wallet;
-    private final WalletCalls walletCalls;
     private final Feerates feerates;
 
-    public WalletService(WalletQueries wallet, WalletCalls walletCalls, Feerates feerates) {
+    public WalletService(WalletQueries wallet, Feerates feerates) {
         this.wallet = wallet;
-        this.walletCalls = walletCalls;
         this.feerates = feerates;
     }
 
     @Override
     public void register(Rpcs rpcs) {
-        rpcs.streaming(LightningGrpc.getNewAddressMethod(), this::newAddress);
-        rpcs.streaming(LightningGrpc.getWalletBalanceMethod(), this::walletBalance);
-        rpcs.streaming(LightningGrpc.getEstimateFeeMethod(), this::estimateFee);
-        rpcs.streaming(LightningGrpc.getListUnspentMethod(), this::listUnspent);
-        rpcs.streaming(WalletKitGrpc.getListUnspentMethod(), this::listUnspent);
-        rpcs.streaming(WalletKitGrpc.getListAccountsMethod(), this::listAccounts);
-        rpcs.streaming(WalletKitGrpc.getListAddressesMethod(), this::listAddresses);
-        rpcs.streaming(WalletKitGrpc.getEstimateFeeMethod(), this::estimateFee);
+        rpcs.unary(LightningGrpc.getNewAddressMethod(), this::newAddress);
+        rpcs.unary(LightningGrpc.getWalletBalanceMethod(), this::walletBalance);
+        rpcs.unary(LightningGrpc.getEstimateFeeMethod(), this::estimateFee);
+        rpcs.unary(LightningGrpc.getListUnspentMethod(), this::listUnspent);
+        rpcs.unary(WalletKitGrpc.getListUnspentMethod(), this::listUnspent);
+        rpcs.immediate(WalletKitGrpc.getListAccountsMethod(), WalletMessages::listAccounts);
+        rpcs.unary(WalletKitGrpc.getListAddressesMethod(), this::listAddresses);
+        rpcs.immediate(WalletKitGrpc.getEstimateFeeMethod(), this::estimateFee);
     }
 
-    private void newAddress(NewAddressRequest request, StreamObserver<NewAddressResponse> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request, "account");
-            AddressType type = request.getType();
-            if (type == AddressType.NESTED_PUBKEY_HASH || type == AddressType.UNUSED_NESTED_PUBKEY_HASH
-                    || type == AddressType.UNRECOGNIZED) {
-                throw Requests.invalid("type must be WITNESS_PUBKEY_HASH (p2wkh) or TAPROOT_PUBKEY (p2tr), got "
-                        + type);
-            }
-            return type == AddressType.TAPROOT_PUBKEY || type == AddressType.UNUSED_TAPROOT_PUBKEY
-                    ? wallet.newTaprootAddress() : walletCalls.newAddress();
-        }, address -> NewAddressResponse.newBuilder().setAddress(address).build());
+    private CompletionStage<NewAddressResponse> newAddress(NewAddressRequest request) {
+        Requests.refuse(request, "account");
+        boolean taproot = switch (request.getType()) {
+            case WITNESS_PUBKEY_HASH, UNUSED_WITNESS_PUBKEY_HASH -> false;
+            case TAPROOT_PUBKEY, UNUSED_TAPROOT_PUBKEY -> true;
+            default -> throw Requests.invalid("type must be WITNESS_PUBKEY_HASH (p2wkh) or TAPROOT_PUBKEY (p2tr), got "
+                    + request.getType());
+        };
+        return wallet.newAddress(taproot)
+                .thenApply(address -> NewAddressResponse.newBuilder().setAddress(address).build());
     }
 
-    private void walletBalance(WalletBalanceRequest request, StreamObserver<WalletBalanceResponse> caller) {
-        Answers.one(caller, () -> {
-            WalletMessages.checkBalanceAccount(request);
-            return walletCalls.balance();
-        }, WalletMessages::balance);
+    private CompletionStage<WalletBalanceResponse> walletBalance(WalletBalanceRequest request) {
+        WalletMessages.checkAccount(request.getAccount());
+        Requests.within("min_confs", request.getMinConfs(), 0, 1);
+        return wallet.balance().thenApply(WalletMessages::balance);
     }
 
-    private void estimateFee(EstimateFeeRequest request, StreamObserver<EstimateFeeResponse> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request, "coin_selection_strategy", "inputs");
-            int blocks = request.getTargetConf() == 0 ? DEFAULT_TARGET : request.getTargetConf();
-            feerates.requireEstimates();
-            return wallet.costOf(request.getAddrToAmountMap(), blocks,
-                    CoinWishes.leastConfirmations(request.getMinConfs(), request.getSpendUnconfirmed()));
-        }, WalletMessages::cost);
+    private CompletionStage<EstimateFeeResponse> estimateFee(EstimateFeeRequest request) {
+        Requests.refuse(request, "coin_selection_strategy", "inputs");
+        int feerate = feerates.known(request.getTargetConf() == 0 ? DEFAULT_TARGET : request.getTargetConf());
+        return wallet.estimateFee(request.getAddrToAmountMap(), feerate,
+                        CoinWishes.leastConfirmations(request.getMinConfs(), request.getSpendUnconfirmed()))
+                .thenApply(estimate -> WalletMessages.feeEstimate(estimate, feerate));
     }
 
-    private void listUnspent(ListUnspentRequest request, StreamObserver<ListUnspentResponse> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request);
-            WalletMessages.checkAccount(request.getAccount());
-            var wanted = WalletMessages.confirmations(request.getMinConfs(), request.getMaxConfs());
-            return wallet.unspent().thenApply(coins -> coins.stream().filter(wanted).toList());
-        }, coins -> ListUnspentResponse.newBuilder().addAllUtxos(WalletMessages.coins(coins)).build());
+    private lnhub.ops.walletrpc.EstimateFeeResponse estimateFee(lnhub.ops.walletrpc.EstimateFeeRequest request) {
+        return lnhub.ops.walletrpc.EstimateFeeResponse.newBuilder().setSatPerKw(feerates.known(request.getConfTarget()))
+                .setMinRelayFeeSatPerKw(feerates.minimum()).build();
     }
 
-    private void listUnspent(lnhub.ops.walletrpc.ListUnspentRequest request,
-            StreamObserver<lnhub.ops.walletrpc.ListUnspentResponse> caller) {
-        Answers.one(caller, () -> {
-            Requests.refuse(request);
-            WalletMessages.checkAccount(request.getAccount());
-            var wanted = WalletMessages.confirmations(request);
-            return wallet.unspent().thenApply(coins -> coins.stream().filter(wanted).toList());
-        }, coins -> lnhub.ops.walletrpc.ListUnspentResponse.newBuilder().addAllUtxos(WalletMessages.coins(
-                coins)).build());
+    private CompletionStage<ListUnspentResponse> listUnspent(ListUnspentRequest request) {
+        Requests.refuse(request);
+        WalletMessages.checkAccount(request.getAccount());
+        return utxos(request.getMinConfs(), request.getMaxConfs())
+                .thenApply(utxos -> ListUnspentResponse.newBuilder().addAllUtxos(utxos).build());
     }
 
-    private void listAccounts(ListAccountsRequest request, StreamObserver<ListAccountsResponse> caller) {
-        Answers.one(caller, () -> CompletableFuture.completedStage(WalletMessages.accounts(request)), all -> all);
+    /** Unlike in Lightning's call, a {@code max_confs} of 0 means no limit. */
+    private CompletionStage<lnhub.ops.walletrpc.ListUnspentResponse> listUnspent(
+            lnhub.ops.walletrpc.ListUnspentRequest request) {
+        Requests.refuse(request);
+        WalletMessages.checkAccount(request.getAccount());
+        if (request.getUnconfirmedOnly() && (request.getMinConfs() != 0 || request.getMaxConfs() != 0)) {
+            throw Requests.invalid("min_confs and max_confs must be zero if unconfirmed_only is true");
+        }
+        int most = request.getMaxConfs() == 0 && !request.getUnconfirmedOnly() ? Integer.MAX_VALUE
+                : request.getMaxConfs();
+        return utxos(request.getMinConfs(), most)
+                .thenApply(utxos -> lnhub.ops.walletrpc.ListUnspentResponse.newBuilder().addAllUtxos(utxos).build());
     }
 
-    private void listAddresses(ListAddressesRequest request, StreamObserver<ListAddressesResponse> caller) {
-        Answers.one(caller, () -> {
-            WalletMessages.checkAccount(request.getAccountName());
-            return wallet.addresses();
-        }, WalletMessages::addresses);
+    private CompletionStage<List<Utxo>> utxos(int least, int most) {
+        if (least < 0 || least > most) {
+            throw Requests.invalid("min_confs must be 0 to max_confs, got " + least + " and " + most);
+        }
+        return wallet.utxos().thenApply(utxos -> utxos.stream()
+                .filter(utxo -> utxo.output().confirmations() >= least && utxo.output().confirmations() <= most)
+                .map(WalletMessages::utxo).toList());
     }
 
-    private void estimateFee(lnhub.ops.walletrpc.EstimateFeeRequest request,
-            StreamObserver<lnhub.ops.walletrpc.EstimateFeeResponse> caller) {
-        Answers.one(caller, () -> {
-            feerates.requireEstimates();
-            return CompletableFuture.completedStage(wallet.feeWithin(request.getConfTarget()));
-        }, estimate -> lnhub.ops.walletrpc.EstimateFeeResponse.newBuilder().setSatPerKw(estimate.perKw())
-                .setMinRelayFeeSatPerKw(estimate.leastPerKw()).build());
+    private CompletionStage<ListAddressesResponse> listAddresses(ListAddressesRequest request) {
+        WalletMessages.checkAccount(request.getAccountName());
+        return wallet.addresses().thenApply(WalletMessages::addresses);
     }
 }
