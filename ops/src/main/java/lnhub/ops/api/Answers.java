@@ -1,5 +1,6 @@
 package lnhub.ops.api;
 
+import com.google.protobuf.Message;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -9,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import lnhub.actors.DatabaseOutage;
 import lnhub.actors.StageFailure;
 import lnhub.actors.api.Refused;
@@ -26,42 +26,16 @@ public final class Answers {
     private Answers() {
     }
 
-    /** One question, one reply. What {@code question} throws is answered like a failed stage. */
-    public static <A, B> void one(StreamObserver<B> caller, Supplier<CompletionStage<A>> question, Function<A,
-            B> reply) {
-        // Without this, writing to a call that its client has cancelled would throw.
-        ((ServerCallStreamObserver<B>) caller).setOnCancelHandler(() -> { });
-        try {
-            question.get().thenApply(reply).whenComplete((answer, failure) -> {
-                if (failure != null) {
-                    caller.onError(status(failure));
-                } else {
-                    caller.onNext(answer);
-                    caller.onCompleted();
-                }
-            });
-        } catch (RuntimeException e) {
-            caller.onError(status(e));
-        }
+    /** A stream that ends with its operation, and so does not count among the {@link OpenStreams}. */
+    public static <A, B extends Message> void many(StreamObserver<B> caller, Function<Updates<A>, Subscription> start,
+            Function<A, Optional<B>> reply) {
+        new ClientStream<>((ServerCallStreamObserver<B>) caller, reply, () -> { }).start(start);
     }
 
     /** Cancels the stage when the client of the current call stops waiting. */
     public static <A> CompletionStage<A> whileAwaited(CompletionStage<A> stage) {
         Context.current().addListener(over -> stage.toCompletableFuture().cancel(false), Runnable::run);
         return stage;
-    }
-
-    /** A stream; when the client goes away the subscription is cancelled. An empty reply is not sent. */
-    public static <A, B> void many(StreamObserver<B> observer, Function<Updates<A>, Subscription> start,
-            Function<A, Optional<B>> reply) {
-        var caller = (ServerCallStreamObserver<B>) observer;
-        var stream = new Stream<A, B>(caller, reply);
-        caller.setOnCancelHandler(stream::cancelled);
-        try {
-            stream.subscribed(start.apply(stream));
-        } catch (RuntimeException e) {
-            caller.onError(status(e));
-        }
     }
 
     /** A {@link Refused} with its own code and words; anything else is ours to look into, not the client's. */
@@ -87,60 +61,5 @@ public final class Answers {
                         + "); its log says more").asRuntimeException();
             }
         };
-    }
-
-    private static final class Stream<A, B> implements Updates<A> {
-        private final ServerCallStreamObserver<B> caller;
-        private final Function<A, Optional<B>> reply;
-        private Subscription subscription;
-        private boolean cancelled;
-        private boolean failed;
-
-        Stream(ServerCallStreamObserver<B> caller, Function<A, Optional<B>> reply) {
-            this.caller = caller;
-            this.reply = reply;
-        }
-
-        synchronized void subscribed(Subscription given) {
-            subscription = given;
-            if (cancelled) {
-                given.cancel();
-            }
-        }
-
-        synchronized void cancelled() {
-            cancelled = true;
-            if (subscription != null) {
-                subscription.cancel();
-            }
-        }
-
-        @Override
-        public void next(A update) {
-            if (failed) {
-                return;
-            }
-            try {
-                reply.apply(update).ifPresent(caller::onNext);
-            } catch (RuntimeException e) {
-                failed(e);
-                cancelled();
-            }
-        }
-
-        @Override
-        public void completed() {
-            if (!failed) {
-                caller.onCompleted();
-            }
-        }
-
-        @Override
-        public void failed(Throwable cause) {
-            if (!failed) {
-                failed = true;
-                caller.onError(status(cause));
-            }
-        }
     }
 }

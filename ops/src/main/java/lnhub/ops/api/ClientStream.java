@@ -153,9 +153,13 @@ final class ClientStream<A, B extends Message> implements Updates<A> {
         send();
     }
 
+    /** What waits is sent first: it may name the transaction that the operation has published. */
     @Override
     public void failed(Throwable cause) {
         synchronized (this) {
+            if (!over) {
+                unread.forEach(caller::onNext);
+            }
             fail(cause);
         }
         cancelIfOver();

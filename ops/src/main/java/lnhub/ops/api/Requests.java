@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
-import lnhub.actors.api.Refused;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.lnrpc.ChannelPoint;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
@@ -30,10 +30,6 @@ public final class Requests {
     private Requests() {
     }
 
-    public static Refused invalid(String message) {
-        return new Refused(Refused.Code.INVALID_ARGUMENT, message);
-    }
-
     /**
      * Refuses what is asked for beyond our means: the named fields, and any that our version of the API lacks.
      * Ignoring a field silently would mean doing something else than what was asked. One that holds its zero asks for
@@ -43,12 +39,12 @@ public final class Requests {
         Set<String> names = Set.of(unsupported);
         for (Map.Entry<FieldDescriptor, Object> field : request.getAllFields().entrySet()) {
             if (names.contains(field.getKey().getName()) && !isZero(field.getKey(), field.getValue())) {
-                throw invalid(field.getKey().getName() + " is not supported by this node: leave it out");
+                throw Refusals.invalid(field.getKey().getName() + " is not supported by this node: leave it out");
             }
         }
         request.getUnknownFields().asMap().forEach((number, field) -> {
             if (!isZero(field)) {
-                throw invalid("field number " + number + " of " + request.getDescriptorForType().getName()
+                throw Refusals.invalid("field number " + number + " of " + request.getDescriptorForType().getName()
                         + " is not supported by this node: leave it out");
             }
         });
@@ -84,7 +80,8 @@ public final class Requests {
         try {
             return PublicKey.wrap(value);
         } catch (IllegalArgumentException e) {
-            throw invalid(name + " must be a compressed public key of 33 bytes, got " + value.length + " bytes");
+            throw Refusals.invalid(
+                    name + " must be a compressed public key of 33 bytes, got " + value.length + " bytes");
         }
     }
 
@@ -98,7 +95,7 @@ public final class Requests {
 
     private static Bytes32 bytes32(String name, byte[] value) {
         if (value.length != Bytes32.SIZE) {
-            throw invalid(name + " must be 32 bytes, got " + value.length);
+            throw Refusals.invalid(name + " must be 32 bytes, got " + value.length);
         }
         return Bytes32.wrap(value);
     }
@@ -107,7 +104,7 @@ public final class Requests {
         try {
             return HexFormat.of().parseHex(PastedText.strip(hex));
         } catch (IllegalArgumentException e) {
-            throw invalid(name + " must be hexadecimal");
+            throw Refusals.invalid(name + " must be hexadecimal");
         }
     }
 
@@ -119,7 +116,7 @@ public final class Requests {
         Bytes32 txid = switch (point.getFundingTxidCase()) {
             case FUNDING_TXID_BYTES -> bytes32("funding_txid_bytes", point.getFundingTxidBytes());
             case FUNDING_TXID_STR -> bytes32("funding_txid_str", point.getFundingTxidStr()).reversed();
-            case FUNDINGTXID_NOT_SET -> throw invalid("channel_point must name a funding transaction");
+            case FUNDINGTXID_NOT_SET -> throw Refusals.invalid("channel_point must name a funding transaction");
         };
         return new OutPoint(txid, point.getOutputIndex());
     }
@@ -127,11 +124,11 @@ public final class Requests {
     /** Of two fields for one amount, satoshi and millisatoshi, at most one may be set, as lnd has it. */
     public static long amountMsat(String name, long sat, long msat) {
         if (sat != 0 && msat != 0) {
-            throw invalid(name + ": sat and msat arguments are mutually exclusive");
+            throw Refusals.invalid(name + ": sat and msat arguments are mutually exclusive");
         }
         checkSat(name, sat);
         if (msat < 0 || msat > MAX_SAT * 1000) {
-            throw invalid(name + " must be 0 to " + MAX_SAT * 1000 + " msat, got " + msat);
+            throw Refusals.invalid(name + " must be 0 to " + MAX_SAT * 1000 + " msat, got " + msat);
         }
         return msat != 0 ? msat : sat * 1000;
     }
@@ -143,7 +140,7 @@ public final class Requests {
 
     public static long checkSat(String name, long sat) {
         if (sat < 0 || sat > MAX_SAT) {
-            throw invalid(name + " must be 0 to " + MAX_SAT + " sat, got " + sat);
+            throw Refusals.invalid(name + " must be 0 to " + MAX_SAT + " sat, got " + sat);
         }
         return sat;
     }
@@ -151,11 +148,11 @@ public final class Requests {
     /** @return satoshi per 1,000 weight units; empty: the node chooses */
     public static OptionalInt feeratePerKw(long satPerVbyte, long satPerByte) {
         if (satPerVbyte != 0 && satPerByte != 0) {
-            throw invalid("sat_per_vbyte and sat_per_byte are mutually exclusive");
+            throw Refusals.invalid("sat_per_vbyte and sat_per_byte are mutually exclusive");
         }
         long rate = satPerVbyte != 0 ? satPerVbyte : satPerByte;
         if (rate < 0 || rate > 100_000) {
-            throw invalid("sat_per_vbyte must be 1 to 100000, or 0 for the node to choose, got " + rate);
+            throw Refusals.invalid("sat_per_vbyte must be 1 to 100000, or 0 for the node to choose, got " + rate);
         }
         return rate == 0 ? OptionalInt.empty() : OptionalInt.of(
                 Math.max((int) rate * 1000 / WEIGHT_PER_VBYTE, LEAST_PER_KW));
@@ -172,7 +169,7 @@ public final class Requests {
             return chosen;
         }
         if (chosen.isPresent()) {
-            throw invalid("target_conf and sat_per_vbyte are mutually exclusive");
+            throw Refusals.invalid("target_conf and sat_per_vbyte are mutually exclusive");
         }
         int estimate = within.applyAsInt(targetConf);
         return estimate == 0 ? OptionalInt.empty() : OptionalInt.of(estimate);
@@ -185,7 +182,7 @@ public final class Requests {
 
     public static int within(String name, long value, int min, int max) {
         if (value < min || value > max) {
-            throw invalid(name + " must be " + min + " to " + max + ", got " + Long.toUnsignedString(value));
+            throw Refusals.invalid(name + " must be " + min + " to " + max + ", got " + Long.toUnsignedString(value));
         }
         return (int) value;
     }
@@ -211,7 +208,7 @@ public final class Requests {
 
     public static int port(String text) {
         if (!text.matches("[0-9]{1,5}")) {
-            throw invalid("port must be 1 to 65535, got \"" + text + "\"");
+            throw Refusals.invalid("port must be 1 to 65535, got \"" + text + "\"");
         }
         return within("port", Integer.parseInt(text), 1, 65_535);
     }

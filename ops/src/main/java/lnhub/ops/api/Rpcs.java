@@ -4,6 +4,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.LinkedHashMap;
@@ -33,8 +34,18 @@ public final class Rpcs {
 
     /** One request, and one response later. */
     public <Q, A> Rpcs unary(MethodDescriptor<Q, A> rpc, Function<Q, CompletionStage<A>> method) {
-        return streaming(rpc, (request, caller) ->
-                Answers.one(caller, () -> method.apply(request), Function.identity()));
+        return streaming(rpc, (request, caller) -> {
+            // Without this, writing to a call that its client has cancelled would throw.
+            ((ServerCallStreamObserver<A>) caller).setOnCancelHandler(() -> { });
+            CompletableFuture.completedStage(request).thenCompose(method).whenComplete((response, failure) -> {
+                if (failure != null) {
+                    caller.onError(Answers.status(failure));
+                } else {
+                    caller.onNext(response);
+                    caller.onCompleted();
+                }
+            });
+        });
     }
 
     /** One request, and one response at once. The method must not block. */

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import lnhub.actors.backup.ChannelBackups.Backup;
 import lnhub.actors.backup.ChannelBackups.Backups;
 import lnhub.actors.rpc.BackupCalls;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.OpenStreams;
 import lnhub.ops.api.Requests;
@@ -28,15 +29,7 @@ import lnhub.ops.lnrpc.VerifyChanBackupResponse;
 import lnhub.protocol.units.Bytes;
 
 /** Static channel backups. One of a single channel and one of all channels have the same format here. */
-public final class BackupService implements RpcService {
-    private final BackupCalls backups;
-    private final OpenStreams streams;
-
-    public BackupService(BackupCalls backups, OpenStreams streams) {
-        this.backups = backups;
-        this.streams = streams;
-    }
-
+public record BackupService(BackupCalls backups, OpenStreams streams) implements RpcService {
     @Override
     public void register(Rpcs rpcs) {
         rpcs.unary(LightningGrpc.getExportChannelBackupMethod(), this::exportChannelBackup);
@@ -61,10 +54,10 @@ public final class BackupService implements RpcService {
         List<ChannelBackup> single = request.getSingleChanBackups().getChanBackupsList();
         ByteString multi = request.getMultiChanBackup().getMultiChanBackup();
         if (single.isEmpty() == multi.isEmpty()) {
-            throw Requests.invalid("either single_chan_backups or multi_chan_backup must be set, and not both");
+            throw Refusals.invalid("either single_chan_backups or multi_chan_backup must be set, and not both");
         }
         if (single.size() > 1) {
-            throw Requests.invalid("single_chan_backups may have one backup at a time, got " + single.size());
+            throw Refusals.invalid("single_chan_backups may have one backup at a time, got " + single.size());
         }
         return VerifyChanBackupResponse.newBuilder().addAllChanPoints(
                 backups.verify(bytes(multi.isEmpty() ? single.getFirst().getChanBackup() : multi)).stream()
@@ -75,7 +68,7 @@ public final class BackupService implements RpcService {
         Requests.refuse(request);
         List<ChannelBackup> single = request.getChanBackups().getChanBackupsList();
         if (single.isEmpty() && request.getMultiChanBackup().isEmpty()) {
-            throw Requests.invalid("chan_backups or multi_chan_backup must be set");
+            throw Refusals.invalid("chan_backups or multi_chan_backup must be set");
         }
         return backups.restore(single.isEmpty() ? List.of(bytes(request.getMultiChanBackup()))
                         : single.stream().map(backup -> bytes(backup.getChanBackup())).toList())

@@ -24,16 +24,10 @@ import lnhub.ops.routerrpc.RouterGrpc;
 import lnhub.protocol.units.TimeSpan;
 
 /** The books, and the deletion of old forwards from the history. */
-public final class BooksService implements RpcService {
+public record BooksService(BookCalls books) implements RpcService {
     private static final LocalDate LAST_DAY = LocalDate.of(9999, 12, 31);
     /** A page is named by its first millisecond, plus this bit for {@link BookCalls.Page#summed}. */
     private static final long SUMMED = 1L << 52;
-
-    private final BookCalls books;
-
-    public BooksService(BookCalls books) {
-        this.books = books;
-    }
 
     @Override
     public void register(Rpcs rpcs) {

@@ -31,17 +31,7 @@ import lnhub.ops.chainrpc.SpendRequest;
 import lnhub.protocol.units.Bytes;
 
 /** Blocks, confirmations and spends: lnd's ChainKit and ChainNotifier. */
-public final class ChainService implements RpcService {
-    private final BlockQueries blocks;
-    private final ChainNotifier notifier;
-    private final OpenStreams streams;
-
-    public ChainService(BlockQueries blocks, ChainNotifier notifier, OpenStreams streams) {
-        this.blocks = blocks;
-        this.notifier = notifier;
-        this.streams = streams;
-    }
-
+public record ChainService(BlockQueries blocks, ChainNotifier notifier, OpenStreams streams) implements RpcService {
     @Override
     public void register(Rpcs rpcs) {
         rpcs.unary(ChainKitGrpc.getGetBlockMethod(), this::getBlock);

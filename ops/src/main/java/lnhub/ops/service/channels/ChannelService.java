@@ -16,6 +16,7 @@ import lnhub.actors.rpc.AliasQueries;
 import lnhub.actors.rpc.ChannelQueries;
 import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.CloseCalls;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Answers;
 import lnhub.ops.api.Feerates;
 import lnhub.ops.api.Messages;
@@ -51,24 +52,10 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
 
 /** Lists, closes and abandons channels. */
-public final class ChannelService implements RpcService {
+public record ChannelService(ChannelQueries channels, CloseCalls closings, AliasQueries aliases, Feerates feerates,
+        OpenStreams streams) implements RpcService {
     /** bos allows a hundred times what it offers: that much is no limit. */
     private static final long MAX_SAT_PER_VBYTE = 100_000;
-
-    private final ChannelQueries channels;
-    private final CloseCalls closings;
-    private final AliasQueries aliases;
-    private final Feerates feerates;
-    private final OpenStreams streams;
-
-    public ChannelService(ChannelQueries channels, CloseCalls closings, AliasQueries aliases, Feerates feerates,
-            OpenStreams streams) {
-        this.channels = channels;
-        this.closings = closings;
-        this.aliases = aliases;
-        this.feerates = feerates;
-        this.streams = streams;
-    }
 
     @Override
     public void register(Rpcs rpcs) {
@@ -94,7 +81,7 @@ public final class ChannelService implements RpcService {
     private static Predicate<ChannelView> filter(ListChannelsRequest request) {
         if (request.getActiveOnly() && request.getInactiveOnly()
                 || request.getPublicOnly() && request.getPrivateOnly()) {
-            throw Requests.invalid("active_only and inactive_only, public_only and private_only exclude each other");
+            throw Refusals.invalid("active_only and inactive_only, public_only and private_only exclude each other");
         }
         Optional<PublicKey> peer = request.getPeer().isEmpty()
                 ? Optional.empty() : Optional.of(Requests.publicKey("peer", request.getPeer()));
@@ -161,7 +148,7 @@ public final class ChannelService implements RpcService {
     private CloseChannel command(CloseChannelRequest request, boolean trustImport) {
         Requests.refuse(request);
         if (request.getForce() && !request.getDeliveryAddress().isEmpty()) {
-            throw Requests.invalid("delivery_address and force exclude each other: a commitment transaction pays to"
+            throw Refusals.invalid("delivery_address and force exclude each other: a commitment transaction pays to"
                     + " the node's wallet");
         }
         return new CloseChannel(Requests.outPoint(request.getChannelPoint()), request.getForce(),

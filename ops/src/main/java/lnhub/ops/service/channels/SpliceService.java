@@ -15,13 +15,7 @@ import lnhub.ops.lnrpc.ChannelPoint;
 import lnhub.protocol.transactions.OutPoint;
 
 /** Splices channels. */
-public final class SpliceService implements RpcService {
-    private final SpliceCalls splices;
-
-    public SpliceService(SpliceCalls splices) {
-        this.splices = splices;
-    }
-
+public record SpliceService(SpliceCalls splices) implements RpcService {
     @Override
     public void register(Rpcs rpcs) {
         rpcs.unary(SplicesGrpc.getSpliceInMethod(), this::spliceIn);

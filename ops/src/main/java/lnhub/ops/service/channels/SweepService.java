@@ -22,15 +22,7 @@ import lnhub.protocol.channel.enforcement.Resolution;
 import lnhub.protocol.transactions.CommitmentFormat;
 
 /** The outputs that closed channels have still to sweep. */
-public final class SweepService implements RpcService {
-    private final ChannelQueries channels;
-    private final Feerates feerates;
-
-    public SweepService(ChannelQueries channels, Feerates feerates) {
-        this.channels = channels;
-        this.feerates = feerates;
-    }
-
+public record SweepService(ChannelQueries channels, Feerates feerates) implements RpcService {
     @Override
     public void register(Rpcs rpcs) {
         rpcs.unary(WalletKitGrpc.getPendingSweepsMethod(), this::pendingSweeps);

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.fees.FeeCalls;
 import lnhub.actors.rpc.AliasQueries;
-import lnhub.ops.api.Requests;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
 import lnhub.ops.hubrpc.ExplainFeesRequest;
@@ -19,15 +19,7 @@ import lnhub.ops.hubrpc.UndoFeeDecisionRequest;
 import lnhub.protocol.units.ShortChannelId;
 
 /** The fee engine. */
-public final class FeeService implements RpcService {
-    private final AliasQueries aliases;
-    private final FeeCalls fees;
-
-    public FeeService(AliasQueries aliases, FeeCalls fees) {
-        this.aliases = aliases;
-        this.fees = fees;
-    }
-
+public record FeeService(AliasQueries aliases, FeeCalls fees) implements RpcService {
     @Override
     public void register(Rpcs rpcs) {
         rpcs.unary(FeesGrpc.getListFeesMethod(), this::listFees);
@@ -60,7 +52,7 @@ public final class FeeService implements RpcService {
 
     private static Optional<ShortChannelId> wanted(PinFeesRequest request) {
         if (request.getAll() == (request.getChanId() != 0)) {
-            throw Requests.invalid("give either chan_id or all");
+            throw Refusals.invalid("give either chan_id or all");
         }
         return request.getAll() ? Optional.empty() : Optional.of(new ShortChannelId(request.getChanId()));
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import lnhub.actors.rpc.HistoryQueries;
 import lnhub.actors.rpc.InterceptorCalls;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.OpenStreams;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
@@ -23,18 +24,9 @@ import lnhub.ops.routerrpc.SubscribeHtlcEventsRequest;
 import lnhub.protocol.units.ShortChannelId;
 
 /** The forwarding history, HTLC events and the interceptor. */
-public final class ForwardingService implements RpcService {
+public record ForwardingService(HistoryQueries history, InterceptorCalls interceptor, OpenStreams streams)
+        implements RpcService {
     private static final int DEFAULT_PAGE = 100;
-
-    private final HistoryQueries history;
-    private final InterceptorCalls interceptor;
-    private final OpenStreams streams;
-
-    public ForwardingService(HistoryQueries history, InterceptorCalls interceptor, OpenStreams streams) {
-        this.history = history;
-        this.interceptor = interceptor;
-        this.streams = streams;
-    }
 
     @Override
     public void register(Rpcs rpcs) {
@@ -65,7 +57,7 @@ public final class ForwardingService implements RpcService {
 
     private static long millis(String name, long seconds) {
         if (seconds < 0 || seconds > 0xFFFF_FFFFL) {
-            throw Requests.invalid(name + " must be seconds since 1970, got " + Long.toUnsignedString(seconds));
+            throw Refusals.invalid(name + " must be seconds since 1970, got " + Long.toUnsignedString(seconds));
         }
         return seconds * 1000;
     }

@@ -8,6 +8,7 @@ import lnhub.actors.api.Updates;
 import lnhub.actors.rpc.Interceptor;
 import lnhub.actors.rpc.Interceptor.HtlcKey;
 import lnhub.actors.rpc.InterceptorCalls;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.OpenStreams;
 import lnhub.ops.api.Requests;
@@ -85,7 +86,7 @@ final class InterceptorStream implements StreamObserver<ForwardHtlcInterceptResp
     private static void resolve(ForwardHtlcInterceptResponse response, Interceptor interceptor) {
         Requests.refuse(response);
         if (!response.hasIncomingCircuitKey()) {
-            throw Requests.invalid("CircuitKey missing from ForwardHtlcInterceptResponse");
+            throw Refusals.invalid("CircuitKey missing from ForwardHtlcInterceptResponse");
         }
         HtlcKey key = new HtlcKey(new ShortChannelId(response.getIncomingCircuitKey().getChanId()),
                 response.getIncomingCircuitKey().getHtlcId());
@@ -97,7 +98,7 @@ final class InterceptorStream implements StreamObserver<ForwardHtlcInterceptResp
             }
             case SETTLE -> interceptor.settle(key, Requests.bytes32("preimage", response.getPreimage()));
             case FAIL -> fail(response, key, interceptor);
-            case UNRECOGNIZED -> throw Requests.invalid("unrecognized resolve action " + response.getActionValue());
+            case UNRECOGNIZED -> throw Refusals.invalid("unrecognized resolve action " + response.getActionValue());
         }
     }
 
@@ -106,17 +107,17 @@ final class InterceptorStream implements StreamObserver<ForwardHtlcInterceptResp
         if (message.isEmpty()) {
             Integer code = CODES.get(response.getFailureCode());
             if (code == null) {
-                throw Requests.invalid("unsupported failure code: " + response.getFailureCode() + "; allowed are"
+                throw Refusals.invalid("unsupported failure code: " + response.getFailureCode() + "; allowed are"
                         + " TEMPORARY_CHANNEL_FAILURE, INVALID_ONION_VERSION, INVALID_ONION_HMAC, INVALID_ONION_KEY");
             }
             interceptor.fail(key, code);
             return;
         }
         if (response.getFailureCodeValue() != 0) {
-            throw Requests.invalid("failure message and failure code are mutually exclusive");
+            throw Refusals.invalid("failure message and failure code are mutually exclusive");
         }
         if (message.size() != FAILURE_SIZE) {
-            throw Requests.invalid("failure_message must be " + FAILURE_SIZE + " bytes, got " + message.size());
+            throw Refusals.invalid("failure_message must be " + FAILURE_SIZE + " bytes, got " + message.size());
         }
         interceptor.fail(key, Bytes.wrap(message.toByteArray()));
     }

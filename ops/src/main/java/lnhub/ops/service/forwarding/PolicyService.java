@@ -30,16 +30,10 @@ import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
 
 /** The forwarding policies of our channels. */
-public final class PolicyService implements RpcService {
+public record PolicyService(PolicyCalls policies) implements RpcService {
     private static final long MAX_FEE = 0xFFFF_FFFFL;
     private static final PartialPolicyUpdate ALL_MARKED = PartialPolicyUpdate.newBuilder().setBaseFeeMsat(true)
             .setFeeRate(true).setTimeLockDelta(true).build();
-
-    private final PolicyCalls policies;
-
-    public PolicyService(PolicyCalls policies) {
-        this.policies = policies;
-    }
 
     @Override
     public void register(Rpcs rpcs) {
@@ -71,7 +65,7 @@ public final class PolicyService implements RpcService {
         Optional<OutPoint> scope = switch (request.getScopeCase()) {
             case GLOBAL -> Optional.empty();
             case CHAN_POINT -> Optional.of(Requests.outPoint(request.getChanPoint()));
-            case SCOPE_NOT_SET -> throw Requests.invalid("either global or chan_point must be set");
+            case SCOPE_NOT_SET -> throw Refusals.invalid("either global or chan_point must be set");
         };
         return policies.update(scope, update(request)).thenApply(failures -> {
             var response = PolicyUpdateResponse.newBuilder();

@@ -11,6 +11,7 @@ import lnhub.actors.funding.FundingCalls.Outside;
 import lnhub.actors.funding.FundingStep;
 import lnhub.actors.funding.OpenOrder;
 import lnhub.actors.funding.OpenUpdate;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.lnrpc.BatchOpenChannel;
@@ -49,10 +50,10 @@ final class FundingMessages {
         long fundingSat = Requests.checkSat("local_funding_amount", request.getLocalFundingAmount());
         long pushSat = Requests.checkSat("push_sat", request.getPushSat());
         if (request.getFundMax() && fundingSat != 0) {
-            throw Requests.invalid("either local_funding_amount or fund_max must be set, and not both");
+            throw Refusals.invalid("either local_funding_amount or fund_max must be set, and not both");
         }
         if (!request.getFundMax() && (fundingSat == 0 || pushSat > fundingSat)) {
-            throw Requests.invalid("local_funding_amount must be positive and push_sat at most as much, got "
+            throw Refusals.invalid("local_funding_amount must be positive and push_sat at most as much, got "
                     + fundingSat + " and " + pushSat);
         }
         OptionalInt csv = Requests.optionalInt("remote_csv_delay",
@@ -79,14 +80,14 @@ final class FundingMessages {
             case UNKNOWN_COMMITMENT_TYPE -> Optional.empty();
             case ANCHORS -> Optional.of(CommitmentFormat.ANCHORS);
             case ZERO_FEE_COMMITMENTS -> Optional.of(CommitmentFormat.ZERO_FEE);
-            default -> throw Requests.invalid("commitment_type must be ZERO_FEE_COMMITMENTS, ANCHORS or left out, got "
+            default -> throw Refusals.invalid("commitment_type must be ZERO_FEE_COMMITMENTS, ANCHORS or left out, got "
                     + type + ": the node opens no others");
         };
     }
 
     private static OptionalLong fee(boolean use, long value) {
         if (value != 0 && !use) {
-            throw Requests.invalid("base_fee counts with use_base_fee only, and fee_rate with use_fee_rate");
+            throw Refusals.invalid("base_fee counts with use_base_fee only, and fee_rate with use_fee_rate");
         }
         return use ? OptionalLong.of(value) : OptionalLong.empty();
     }
@@ -110,7 +111,7 @@ final class FundingMessages {
         Optional<Bytes> psbt = bytes(request.getSignedPsbt());
         Optional<Bytes> transaction = bytes(request.getFinalRawTx());
         if (psbt.isPresent() == transaction.isPresent()) {
-            throw Requests.invalid(psbt.isPresent() ? "cannot set both signed PSBT and final raw TX at the same time"
+            throw Refusals.invalid(psbt.isPresent() ? "cannot set both signed PSBT and final raw TX at the same time"
                     : "PSBT or raw transaction to finalize missing");
         }
         return new FundingStep.Finalise(psbt, transaction);
@@ -123,7 +124,7 @@ final class FundingMessages {
     static Batch batch(BatchOpenChannelRequest request, IntUnaryOperator feeWithin) {
         Requests.refuse(request, "coin_selection_strategy");
         if (request.getChannelsCount() == 0) {
-            throw Requests.invalid("specify at least one channel");
+            throw Refusals.invalid("specify at least one channel");
         }
         List<OpenOrder> channels = request.getChannelsList().stream().map(channel -> {
             Requests.refuse(channel);

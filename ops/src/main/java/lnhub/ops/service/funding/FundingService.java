@@ -12,6 +12,7 @@ import lnhub.actors.api.Updates;
 import lnhub.actors.funding.FundingCalls;
 import lnhub.actors.funding.FundingStep;
 import lnhub.actors.funding.OpenUpdate;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Answers;
 import lnhub.ops.api.Feerates;
 import lnhub.ops.api.Messages;
@@ -33,19 +34,8 @@ import lnhub.ops.lnrpc.OpenStatusUpdate;
 import lnhub.protocol.transactions.OutPoint;
 
 /** Opens channels, and lets a channel acceptor decide on those of peers. */
-public final class FundingService implements RpcService {
-    private final FundingCalls funding;
-    private final Acceptors acceptors;
-    private final Feerates feerates;
-    private final OpenStreams streams;
-
-    public FundingService(FundingCalls funding, Acceptors acceptors, Feerates feerates, OpenStreams streams) {
-        this.funding = funding;
-        this.acceptors = acceptors;
-        this.feerates = feerates;
-        this.streams = streams;
-    }
-
+public record FundingService(FundingCalls funding, Acceptors acceptors, Feerates feerates, OpenStreams streams)
+        implements RpcService {
     @Override
     public void register(Rpcs rpcs) {
         rpcs.streaming(LightningGrpc.getOpenChannelMethod(), this::openChannel);
@@ -88,9 +78,9 @@ public final class FundingService implements RpcService {
                     step(request.getPsbtVerify().getPendingChanId(), FundingMessages.verify(request.getPsbtVerify()));
             case PSBT_FINALIZE -> step(request.getPsbtFinalize().getPendingChanId(),
                     FundingMessages.finalise(request.getPsbtFinalize()));
-            case SHIM_REGISTER -> throw Requests.invalid("PSBT shim must only be sent when opening a channel");
+            case SHIM_REGISTER -> throw Refusals.invalid("PSBT shim must only be sent when opening a channel");
             case TRIGGER_NOT_SET ->
-                    throw Requests.invalid("one of shim_cancel, psbt_verify and psbt_finalize must be set");
+                    throw Refusals.invalid("one of shim_cancel, psbt_verify and psbt_finalize must be set");
         };
     }
 

@@ -27,15 +27,7 @@ import lnhub.protocol.units.ShortChannelId;
 import lnhub.routing.graph.Channel;
 
 /** The network graph. */
-public final class GraphService implements RpcService {
-    private final GraphQueries graph;
-    private final OpenStreams streams;
-
-    public GraphService(GraphQueries graph, OpenStreams streams) {
-        this.graph = graph;
-        this.streams = streams;
-    }
-
+public record GraphService(GraphQueries graph, OpenStreams streams) implements RpcService {
     @Override
     public void register(Rpcs rpcs) {
         rpcs.unary(LightningGrpc.getDescribeGraphMethod(), this::describeGraph);

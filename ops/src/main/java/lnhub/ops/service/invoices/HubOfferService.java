@@ -27,15 +27,9 @@ import lnhub.protocol.offer.InvoiceRequest;
 import lnhub.protocol.units.Bytes32;
 
 /** The hub's own RPCs for BOLT 12 offers. Unlike lnd's, they can fetch an invoice. */
-public final class HubOfferService implements RpcService {
+public record HubOfferService(Offers offers) implements RpcService {
     private static final long USUAL_TIMEOUT_SECONDS = 30;
     private static final int USUAL_OFFERS = 1_000;
-
-    private final Offers offers;
-
-    public HubOfferService(Offers offers) {
-        this.offers = offers;
-    }
 
     @Override
     public void register(Rpcs rpcs) {

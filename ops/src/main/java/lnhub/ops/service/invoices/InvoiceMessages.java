@@ -11,6 +11,7 @@ import lnhub.actors.invoice.NewInvoice;
 import lnhub.actors.invoice.PayingHtlc;
 import lnhub.actors.invoice.StoredInvoice;
 import lnhub.actors.rpc.InvoiceCalls;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.invoicesrpc.AddHoldInvoiceRequest;
@@ -47,16 +48,16 @@ final class InvoiceMessages {
     static NewInvoice toAdd(Invoice request, Function<String, FallbackAddress> addresses) {
         Requests.refuse(request, "features", "is_keysend", "is_amp", "is_blinded");
         if (request.getMemoBytes().size() > MAX_DESCRIPTION_BYTES) {
-            throw Requests.invalid("memo must be at most " + MAX_DESCRIPTION_BYTES + " bytes, got "
+            throw Refusals.invalid("memo must be at most " + MAX_DESCRIPTION_BYTES + " bytes, got "
                     + request.getMemoBytes().size());
         }
         if (!request.getRHash().isEmpty() && request.getRPreimage().isEmpty()) {
-            throw Requests.invalid("r_hash is for hold invoices (AddHoldInvoice): give r_preimage or neither");
+            throw Refusals.invalid("r_hash is for hold invoices (AddHoldInvoice): give r_preimage or neither");
         }
         // Some clients tell the hash of their preimage too.
         if (!request.getRHash().isEmpty() && !Hashes.sha256(request.getRPreimage().toByteArray())
                 .equals(Requests.bytes32("r_hash", request.getRHash()))) {
-            throw Requests.invalid("r_hash is not the hash of r_preimage");
+            throw Refusals.invalid("r_hash is not the hash of r_preimage");
         }
         long expiry = request.getExpiry() == 0 ? DEFAULT_EXPIRY_SECONDS : request.getExpiry();
         long amountMsat = Requests.amountMsat("value", request.getValue(), request.getValueMsat());

@@ -8,6 +8,7 @@ import lnhub.actors.invoice.StoredInvoice;
 import lnhub.actors.ledger.NodeInvoices;
 import lnhub.actors.ledger.NodeLedger;
 import lnhub.actors.rpc.InvoiceCalls;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.OpenStreams;
 import lnhub.ops.api.Requests;
@@ -90,14 +91,14 @@ public final class InvoiceService implements RpcService {
     private CompletionStage<Invoice> lookupInvoiceV2(LookupInvoiceMsg request) {
         Requests.refuse(request, "set_id");
         if (request.getLookupModifier() == LookupModifier.HTLC_SET_ONLY) {
-            throw Requests.invalid("lookup_modifier HTLC_SET_ONLY needs a set_id, which this node does not have");
+            throw Refusals.invalid("lookup_modifier HTLC_SET_ONLY needs a set_id, which this node does not have");
         }
         CompletionStage<ListedInvoice> found = switch (request.getInvoiceRefCase()) {
             case PAYMENT_HASH -> invoices.lookup(Requests.bytes32("payment_hash", request.getPaymentHash()));
             // The ledger may not have its payment yet.
             case PAYMENT_ADDR -> ledger.invoiceAt(Requests.bytes32("payment_addr", request.getPaymentAddr()))
                     .thenCompose(invoices::lookup);
-            default -> throw Requests.invalid("payment_hash or payment_addr must say which invoice is meant");
+            default -> throw Refusals.invalid("payment_hash or payment_addr must say which invoice is meant");
         };
         return found.thenApply(InvoiceMessages::invoice);
     }

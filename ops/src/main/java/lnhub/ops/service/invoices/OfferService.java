@@ -3,6 +3,7 @@ package lnhub.ops.service.invoices;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.offer.Offers;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
@@ -22,14 +23,8 @@ import lnhub.ops.invoicesrpc.Offer;
 import lnhub.protocol.offer.Bolt12Offer;
 
 /** lnd's RPCs for BOLT 12 offers. */
-public final class OfferService implements RpcService {
+public record OfferService(Offers offers) implements RpcService {
     private static final int DEFAULT_PAGE = 100;
-
-    private final Offers offers;
-
-    public OfferService(Offers offers) {
-        this.offers = offers;
-    }
 
     @Override
     public void register(Rpcs rpcs) {
@@ -44,10 +39,10 @@ public final class OfferService implements RpcService {
         Requests.refuse(request, "blinded_path_config");
         // By default lnd promises that payers do not learn the node id. Our offers and their invoices name it.
         if (!request.getPublicNodeId()) {
-            throw Requests.invalid("public_node_id must be set: this node cannot hide its id in an offer");
+            throw Refusals.invalid("public_node_id must be set: this node cannot hide its id in an offer");
         }
         if (request.getAmountMsat() != 0 && request.getDescription().isEmpty()) {
-            throw Requests.invalid("an offer with an amount requires a description");
+            throw Refusals.invalid("an offer with an amount requires a description");
         }
         return offers.add(new Bolt12Offer.Terms(Optional.of(request.getAmountMsat()).filter(msat -> msat != 0),
                 request.getDescription(), Optional.empty(),

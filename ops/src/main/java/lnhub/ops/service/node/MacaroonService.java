@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.StreamSupport;
 import lnhub.actors.api.Refused;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.access.AccessCheck;
 import lnhub.ops.access.Bakery;
 import lnhub.ops.access.CallPermissions;
@@ -20,7 +21,6 @@ import lnhub.ops.access.Macaroon;
 import lnhub.ops.access.MacaroonFiles;
 import lnhub.ops.access.Permission;
 import lnhub.ops.access.ServerAccess;
-import lnhub.ops.api.Requests;
 import lnhub.ops.api.RevokedCalls;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
@@ -80,7 +80,7 @@ public final class MacaroonService implements RpcService {
 
     private CompletionStage<BakeMacaroonResponse> bakeMacaroon(BakeMacaroonRequest request) {
         if (request.getPermissionsCount() == 0) {
-            throw Requests.invalid("permission list cannot be empty. specify at least one action/entity pair. "
+            throw Refusals.invalid("permission list cannot be empty. specify at least one action/entity pair. "
                     + supported());
         }
         List<Permission> permissions = request.getPermissionsList().stream().map(MacaroonService::permission)
@@ -124,15 +124,15 @@ public final class MacaroonService implements RpcService {
     private static void requireKnown(Permission permission) {
         String action = permission.action();
         if (!Permission.ENTITIES.contains(permission.entity())) {
-            throw Requests.invalid("invalid permission entity. " + supported());
+            throw Refusals.invalid("invalid permission entity. " + supported());
         }
         if (permission.entity().equals(Permission.CALL)) {
             if (!action.startsWith("/") || CallPermissions.of(action.substring(1)).isEmpty()) {
-                throw Requests.invalid("invalid permission action, must be an existing URI in the format"
+                throw Refusals.invalid("invalid permission action, must be an existing URI in the format"
                         + " /package.Service/MethodName");
             }
         } else if (!Permission.ACTIONS.contains(action)) {
-            throw Requests.invalid("invalid permission action. " + supported());
+            throw Refusals.invalid("invalid permission action. " + supported());
         }
     }
 
@@ -143,7 +143,7 @@ public final class MacaroonService implements RpcService {
     private CompletionStage<DeleteMacaroonIDResponse> deleteMacaroonID(DeleteMacaroonIDRequest request) {
         long id = request.getRootKeyId();
         if (id == 0) {
-            throw Requests.invalid("the specified ID cannot be deleted");
+            throw Refusals.invalid("the specified ID cannot be deleted");
         }
         return waiting(() -> DeleteMacaroonIDResponse.newBuilder().setDeleted(bakery.keys().delete(id)).build());
     }
@@ -175,10 +175,10 @@ public final class MacaroonService implements RpcService {
                 .toList();
         if (request.getCheckDefaultPermsFromFullMethod()) {
             if (!needed.isEmpty() || request.getFullMethod().isEmpty()) {
-                throw Requests.invalid("check_default_perms_from_full_method needs fullMethod and no permissions");
+                throw Refusals.invalid("check_default_perms_from_full_method needs fullMethod and no permissions");
             }
             needed = CallPermissions.of(request.getFullMethod().substring(1)).orElseThrow(() ->
-                    Requests.invalid("no permissions found for full method " + request.getFullMethod()));
+                    Refusals.invalid("no permissions found for full method " + request.getFullMethod()));
         }
         try {
             bakery.check(request.getMacaroon().toByteArray(), needed, request.getFullMethod(),

@@ -3,11 +3,10 @@ package lnhub.ops.service.node;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.rpc.MemberQueries;
 import lnhub.actors.rpc.NodeQueries;
-import lnhub.ops.api.Answers;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.ProcessControl;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
@@ -35,7 +34,8 @@ import lnhub.ops.verrpc.VersionRequest;
 import lnhub.ops.verrpc.VersionerGrpc;
 
 /** The node and the process that answers. */
-public final class NodeService implements RpcService {
+public record NodeService(NodeQueries node, MemberQueries members, HubMetrics metrics, ProcessControl process,
+        Runnable stop) implements RpcService {
     static final int LND_MINOR = 21;
     /**
      * Services that lnd has only when it was built with a tag of their name. Not signrpc, of which there is a part
@@ -43,21 +43,6 @@ public final class NodeService implements RpcService {
      */
     private static final Set<String> OPTIONAL = Set.of("autopilotrpc", "chainrpc", "invoicesrpc", "peersrpc",
             "walletrpc", "watchtowerrpc", "wtclientrpc");
-
-    private final NodeQueries node;
-    private final MemberQueries members;
-    private final HubMetrics metrics;
-    private final ProcessControl process;
-    private final Runnable stop;
-
-    public NodeService(NodeQueries node, MemberQueries members, HubMetrics metrics, ProcessControl process,
-            Runnable stop) {
-        this.node = node;
-        this.members = members;
-        this.metrics = metrics;
-        this.process = process;
-        this.stop = stop;
-    }
 
     @Override
     public void register(Rpcs rpcs) {
@@ -82,14 +67,14 @@ public final class NodeService implements RpcService {
             return DebugLevelResponse.newBuilder().setSubSystems(request.getShow()
                     ? String.join(" ", process.log().subsystems()) : process.log().set(request.getLevelSpec())).build();
         } catch (IllegalArgumentException unknown) {
-            throw Requests.invalid(unknown.getMessage());
+            throw Refusals.invalid(unknown.getMessage());
         }
     }
 
     /** Answers first, since the server stops with the node. */
     private void stopDaemon(StopRequest request, StreamObserver<StopResponse> caller) {
-        Answers.one(caller, () -> CompletableFuture.completedStage("shutdown initiated, check logs for progress"),
-                status -> StopResponse.newBuilder().setStatus(status).build());
+        caller.onNext(StopResponse.newBuilder().setStatus("shutdown initiated, check logs for progress").build());
+        caller.onCompleted();
         stop.run();
     }
 

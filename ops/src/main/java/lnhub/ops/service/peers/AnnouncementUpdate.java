@@ -3,6 +3,7 @@ package lnhub.ops.service.peers;
 import java.util.ArrayList;
 import java.util.List;
 import lnhub.actors.gossip.AnnouncementFields;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.lnrpc.Op;
@@ -26,7 +27,7 @@ final class AnnouncementUpdate {
             ops.add(op("alias", List.of("changed to " + alias)));
         }
         if (ops.isEmpty()) {
-            throw Requests.invalid("unable to detect any new values to update the node announcement");
+            throw Refusals.invalid("unable to detect any new values to update the node announcement");
         }
         fields = new AnnouncementFields(alias, color, addresses);
     }
@@ -45,7 +46,7 @@ final class AnnouncementUpdate {
 
     private static int color(String text) {
         if (!text.matches("#[0-9a-fA-F]{6}")) {
-            throw Requests.invalid("color must be #rrggbb in hexadecimal, got " + text);
+            throw Refusals.invalid("color must be #rrggbb in hexadecimal, got " + text);
         }
         return Integer.parseInt(text.substring(1), 16);
     }
@@ -54,7 +55,7 @@ final class AnnouncementUpdate {
         List<String> added = addresses(updates, UpdateAction.ADD);
         List<String> removed = addresses(updates, UpdateAction.REMOVE);
         if (added.stream().anyMatch(removed::contains)) {
-            throw Requests.invalid("invalid updates for removing AND adding the same address");
+            throw Refusals.invalid("invalid updates for removing AND adding the same address");
         }
         List<String> actions = new ArrayList<>();
         List<String> after = new ArrayList<>();

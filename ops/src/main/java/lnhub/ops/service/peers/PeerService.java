@@ -42,20 +42,10 @@ import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.OnionNames;
 
 /** Peers, custom messages, and the node announcement. */
-public final class PeerService implements RpcService {
+public record PeerService(PeerCalls peers, OwnAnnouncement announcement, OpenStreams streams) implements RpcService {
     private static final int DEFAULT_CONNECT_SECONDS = 30;
     /** The transport gives Tor a minute, and init follows. */
     private static final long DEFAULT_ONION_CONNECT_SECONDS = 90;
-
-    private final PeerCalls peers;
-    private final OwnAnnouncement announcement;
-    private final OpenStreams streams;
-
-    public PeerService(PeerCalls peers, OwnAnnouncement announcement, OpenStreams streams) {
-        this.peers = peers;
-        this.announcement = announcement;
-        this.streams = streams;
-    }
 
     @Override
     public void register(Rpcs rpcs) {

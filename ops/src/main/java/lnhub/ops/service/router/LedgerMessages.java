@@ -2,7 +2,7 @@ package lnhub.ops.service.router;
 
 import java.util.Set;
 import lnhub.actors.ledger.NodeLedger;
-import lnhub.ops.api.Requests;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.lnrpc.ListInvoiceRequest;
 import lnhub.ops.lnrpc.ListPaymentsRequest;
 import lnhub.persistence.tables.Ledger;
@@ -30,7 +30,7 @@ public final class LedgerMessages {
     private static Ledger.Query query(Set<Ledger.State> states, long offset, boolean reversed, long start, long end,
             long limit) {
         if (start != 0 && end != 0 && Long.compareUnsigned(start, end) >= 0) {
-            throw Requests.invalid("creation_date_start (" + Long.toUnsignedString(start)
+            throw Refusals.invalid("creation_date_start (" + Long.toUnsignedString(start)
                     + ") must be before creation_date_end (" + Long.toUnsignedString(end) + ")");
         }
         long most = limit == 0 ? DEFAULT_PAGE : limit;
@@ -42,7 +42,7 @@ public final class LedgerMessages {
 
     private static long millis(String name, long seconds) {
         if (seconds < 0 || seconds > 0xFFFF_FFFFL) {
-            throw Requests.invalid(name + " must be seconds since 1970, got " + Long.toUnsignedString(seconds));
+            throw Refusals.invalid(name + " must be seconds since 1970, got " + Long.toUnsignedString(seconds));
         }
         return seconds * 1000;
     }

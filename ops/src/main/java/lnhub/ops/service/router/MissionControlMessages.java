@@ -1,6 +1,7 @@
 package lnhub.ops.service.router;
 
 import lnhub.actors.payment.MissionControl;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.routerrpc.AprioriParameters;
@@ -43,13 +44,13 @@ final class MissionControlMessages {
         long succeededMs = millis(name + "success_time", data.getSuccessTime());
         long successMsat = amount(name + "success_amt", data.getSuccessAmtMsat(), data.getSuccessAmtSat());
         if (from.equals(to)) {
-            throw Requests.invalid(name + "source and destination node must differ");
+            throw Refusals.invalid(name + "source and destination node must differ");
         }
         if ((succeededMs != 0) != (successMsat > 0)) {
-            throw Requests.invalid(name + "a success has both a time and an amount");
+            throw Refusals.invalid(name + "a success has both a time and an amount");
         }
         if (failedMs == 0 && succeededMs == 0) {
-            throw Requests.invalid(name + "either success or failure result required");
+            throw Refusals.invalid(name + "either success or failure result required");
         }
         return new Row(from, to, 0, failedMs, amount(name + "fail_amt", data.getFailAmtMsat(), data.getFailAmtSat()),
                 succeededMs, successMsat);
@@ -57,7 +58,7 @@ final class MissionControlMessages {
 
     private static long millis(String name, long seconds) {
         if (seconds < 0 || seconds > 0xFFFF_FFFFL) {
-            throw Requests.invalid(name + " must be seconds since 1970, got " + seconds);
+            throw Refusals.invalid(name + " must be seconds since 1970, got " + seconds);
         }
         return seconds * 1000;
     }
@@ -65,7 +66,7 @@ final class MissionControlMessages {
     /** Both say the same, or one says nothing. */
     private static long amount(String name, long msat, long sat) {
         if (msat != 0 && sat != 0 && msat / 1000 != sat) {
-            throw Requests.invalid(name + ": msat: " + msat + " and sat: " + sat + " values not equal");
+            throw Refusals.invalid(name + ": msat: " + msat + " and sat: " + sat + " values not equal");
         }
         return Requests.amountMsat(name, msat == 0 ? sat : 0, msat);
     }
@@ -85,7 +86,7 @@ final class MissionControlMessages {
     static void requireSame(MissionControlConfig wanted) {
         MissionControlConfig ours = config();
         if (wanted.getModel() != ProbabilityModel.APRIORI || wanted.hasBimodal()) {
-            throw Requests.invalid("model must be APRIORI: this node has no other");
+            throw Refusals.invalid("model must be APRIORI: this node has no other");
         }
         requireSame("maximum_payment_results", wanted.getMaximumPaymentResults(), ours.getMaximumPaymentResults());
         requireSame("minimum_failure_relax_interval", wanted.getMinimumFailureRelaxInterval(),
@@ -102,7 +103,7 @@ final class MissionControlMessages {
 
     private static void requireSame(String name, double wanted, double ours) {
         if (!(Math.abs(wanted - ours) < ROUNDING)) {
-            throw Requests.invalid(name + " must be " + text(ours) + ", got " + text(wanted)
+            throw Refusals.invalid(name + " must be " + text(ours) + ", got " + text(wanted)
                     + ": how this node judges channels cannot be changed");
         }
     }

@@ -2,6 +2,7 @@ package lnhub.ops.service.router;
 
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.payment.MissionControl;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
@@ -21,13 +22,7 @@ import lnhub.ops.routerrpc.XImportMissionControlResponse;
 import lnhub.protocol.crypto.PublicKey;
 
 /** What payments have taught the node about other nodes' channels. */
-public final class MissionControlService implements RpcService {
-    private final MissionControl missionControl;
-
-    public MissionControlService(MissionControl missionControl) {
-        this.missionControl = missionControl;
-    }
-
+public record MissionControlService(MissionControl missionControl) implements RpcService {
     @Override
     public void register(Rpcs rpcs) {
         rpcs.unary(RouterGrpc.getQueryMissionControlMethod(), this::queryMissionControl);
@@ -49,7 +44,7 @@ public final class MissionControlService implements RpcService {
 
     private CompletionStage<XImportMissionControlResponse> xImportMissionControl(XImportMissionControlRequest request) {
         if (request.getPairsCount() == 0) {
-            throw Requests.invalid("at least one pair required for import");
+            throw Refusals.invalid("at least one pair required for import");
         }
         return missionControl.importPairs(
                 request.getPairsList().stream().map(MissionControlMessages::toImport).toList(), request.getForce())

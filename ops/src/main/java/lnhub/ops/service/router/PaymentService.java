@@ -16,6 +16,7 @@ import lnhub.actors.payment.PaymentStatus;
 import lnhub.actors.payment.PaymentView;
 import lnhub.actors.payment.RouteHop;
 import lnhub.actors.rpc.PaymentCalls;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Answers;
 import lnhub.ops.api.OpenStreams;
 import lnhub.ops.api.Requests;
@@ -38,19 +39,8 @@ import lnhub.ops.routerrpc.TrackPaymentRequest;
 import lnhub.ops.routerrpc.TrackPaymentsRequest;
 
 /** The node's own payments. */
-public final class PaymentService implements RpcService {
-    private final PaymentCalls calls;
-    private final NodePayments payments;
-    private final NodeLedger ledger;
-    private final OpenStreams streams;
-
-    public PaymentService(PaymentCalls calls, NodePayments payments, NodeLedger ledger, OpenStreams streams) {
-        this.calls = calls;
-        this.payments = payments;
-        this.ledger = ledger;
-        this.streams = streams;
-    }
-
+public record PaymentService(PaymentCalls calls, NodePayments payments, NodeLedger ledger, OpenStreams streams)
+        implements RpcService {
     @Override
     public void register(Rpcs rpcs) {
         rpcs.streaming(RouterGrpc.getSendPaymentV2Method(), this::sendPaymentV2);
@@ -83,7 +73,7 @@ public final class PaymentService implements RpcService {
         }
         if (!request.getDest().isEmpty() || !request.getPaymentHash().isEmpty() || request.getFinalCltvDelta() != 0
                 || !request.getPaymentAddr().isEmpty() || request.getRouteHintsCount() > 0) {
-            throw Requests.invalid("dest, payment_hash, final_cltv_delta, payment_addr and route_hints cannot appear"
+            throw Refusals.invalid("dest, payment_hash, final_cltv_delta, payment_addr and route_hints cannot appear"
                     + " together with payment_request, which says them all");
         }
         return calls.payInvoice(request.getPaymentRequest(), amountMsat, options, updates);
@@ -140,11 +130,11 @@ public final class PaymentService implements RpcService {
     private CompletionStage<DeleteAllPaymentsResponse> deleteAllPayments(DeleteAllPaymentsRequest request) {
         boolean some = request.getFailedPaymentsOnly() || request.getFailedHtlcsOnly();
         if (!request.getAllPayments() && !some) {
-            throw Requests.invalid("at least one of the options `all_payments`, `failed_payments_only`, or"
+            throw Refusals.invalid("at least one of the options `all_payments`, `failed_payments_only`, or"
                     + " `failed_htlcs_only` must be set to true");
         }
         if (request.getAllPayments() && some) {
-            throw Requests.invalid("`all_payments` cannot be set to true while either `failed_payments_only` or"
+            throw Refusals.invalid("`all_payments` cannot be set to true while either `failed_payments_only` or"
                     + " `failed_htlcs_only` is also set to true");
         }
         return ledger.deletePayments(request.getFailedPaymentsOnly(), request.getFailedHtlcsOnly()).thenApply(deleted ->

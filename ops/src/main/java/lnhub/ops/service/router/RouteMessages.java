@@ -128,7 +128,7 @@ public final class RouteMessages {
             expiry = Integer.toUnsignedLong(hop.getExpiry());
         }
         if (htlcs.isEmpty()) {
-            throw Requests.invalid("route.hops must have at least one hop");
+            throw Refusals.invalid("route.hops must have at least one hop");
         }
         Requests.refuse(route.getHopsList().getLast());
         return htlcs;
@@ -140,7 +140,7 @@ public final class RouteMessages {
         }
         MPPRecord record = last.getMppRecord();
         if (record.getTotalAmtMsat() != amountMsat) {
-            throw Requests.invalid("mpp_record.total_amt_msat must be what this route brings, " + amountMsat
+            throw Refusals.invalid("mpp_record.total_amt_msat must be what this route brings, " + amountMsat
                     + " msat: payments in parts are made by SendPaymentV2");
         }
         return Requests.optional32("mpp_record.payment_addr", record.getPaymentAddr());

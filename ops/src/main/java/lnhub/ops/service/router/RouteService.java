@@ -8,6 +8,7 @@ import lnhub.actors.rpc.InvoiceCalls;
 import lnhub.actors.rpc.RouteQueries;
 import lnhub.actors.rpc.RouteQueries.Query;
 import lnhub.actors.rpc.RouteQueries.Restrictions;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
@@ -26,19 +27,10 @@ import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.units.ShortChannelId;
 
 /** Finds and builds routes. */
-public final class RouteService implements RpcService {
+public record RouteService(InvoiceCalls invoices, RouteQueries routes, MissionControl missionControl)
+        implements RpcService {
     /** Blocks that may be found while a payment is in flight. */
     private static final int BLOCK_PADDING = 3;
-
-    private final InvoiceCalls invoices;
-    private final RouteQueries routes;
-    private final MissionControl missionControl;
-
-    public RouteService(InvoiceCalls invoices, RouteQueries routes, MissionControl missionControl) {
-        this.invoices = invoices;
-        this.routes = routes;
-        this.missionControl = missionControl;
-    }
 
     @Override
     public void register(Rpcs rpcs) {
@@ -61,7 +53,7 @@ public final class RouteService implements RpcService {
     private CompletionStage<BuildRouteResponse> buildRoute(BuildRouteRequest request) {
         Requests.refuse(request, "first_hop_custom_records");
         if (request.getAmtMsat() == 0) {
-            throw Requests.invalid("amt_msat must be given: this node does not look for the least amount");
+            throw Refusals.invalid("amt_msat must be given: this node does not look for the least amount");
         }
         long amountMsat = Requests.amountMsat("amt_msat", 0, request.getAmtMsat());
         return routes.build(
@@ -80,7 +72,7 @@ public final class RouteService implements RpcService {
     /** By the graph alone, without a probe. A fee as high as the amount is fine. */
     private CompletionStage<RouteFeeResponse> estimateRouteFee(RouteFeeRequest request) {
         if (request.getDest().isEmpty() == request.getPaymentRequest().isEmpty()) {
-            throw Requests.invalid("specify either a destination or an invoice");
+            throw Refusals.invalid("specify either a destination or an invoice");
         }
         Restrictions leaving = Restrictions.leavingBy(
                 request.getOutgoingChanIdsList().stream().map(ShortChannelId::new).toList());
@@ -94,7 +86,7 @@ public final class RouteService implements RpcService {
     private static Query toNode(RouteFeeRequest request, Restrictions leaving) {
         Requests.refuse(request);
         if (request.getAmtSat() <= 0) {
-            throw Requests.invalid("amt_sat must be greater than 0");
+            throw Refusals.invalid("amt_sat must be greater than 0");
         }
         long amountMsat = Requests.amountMsat("amt_sat", request.getAmtSat(), 0);
         return new Query(Requests.publicKey("dest", request.getDest()), amountMsat,
@@ -104,7 +96,7 @@ public final class RouteService implements RpcService {
     private static Query toInvoice(Invoice invoice, Restrictions leaving) {
         long amountMsat = invoice.amountMsat().orElse(0);
         if (amountMsat == 0) {
-            throw Requests.invalid("payment_request must have an amount");
+            throw Refusals.invalid("payment_request must have an amount");
         }
         return new Query(invoice.payee(), amountMsat,
                 (int) Math.min(invoice.minFinalCltvExpiryDelta(), Integer.MAX_VALUE), amountMsat,

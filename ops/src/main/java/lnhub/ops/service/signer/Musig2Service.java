@@ -37,15 +37,9 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /** MuSig2 as in BIP 327, which is lnd's version 1.0.0rc2. */
-public final class Musig2Service implements RpcService {
+public record Musig2Service(Musig2Sessions sessions) implements RpcService {
     private static final int MAX_SIGNERS = 32;
     private static final int MAX_TWEAKS = 32;
-
-    private final Musig2Sessions sessions;
-
-    public Musig2Service(Musig2Sessions sessions) {
-        this.sessions = sessions;
-    }
 
     @Override
     public void register(Rpcs rpcs) {

@@ -40,7 +40,7 @@ final class SignerMessages {
         try {
             return new Locator(key.getKeyFamily(), key.getKeyIndex());
         } catch (IllegalArgumentException refused) {
-            throw Requests.invalid(refused.getMessage());
+            throw Refusals.invalid(refused.getMessage());
         }
     }
 
@@ -86,7 +86,7 @@ final class SignerMessages {
                 yield new SignDescriptor.TaprootKeySpend(
                         Optional.of(Requests.bytes32("tap_tweak", input.getTapTweak())));
             }
-            case UNRECOGNIZED -> throw Requests.invalid("sign_method " + input.getSignMethodValue() + " is unknown");
+            case UNRECOGNIZED -> throw Refusals.invalid("sign_method " + input.getSignMethodValue() + " is unknown");
         };
     }
 
@@ -103,7 +103,7 @@ final class SignerMessages {
         }
         // The decoder expects a sighash type at the end.
         return DerSignature.decode(bytes(signature.concat(ByteString.copyFrom(new byte[1]))))
-                .orElseThrow(() -> Requests.invalid("signature must be DER, or have " + Signature.SIZE + " bytes"));
+                .orElseThrow(() -> Refusals.invalid("signature must be DER, or have " + Signature.SIZE + " bytes"));
     }
 
     static Bytes bytes(ByteString bytes) {

@@ -44,16 +44,8 @@ import lnhub.protocol.units.Bytes32;
  * Derives keys and signs for API clients. The identity signs messages and derives shared keys; only the keys of
  * {@link ToolKeys} sign transactions. No call reaches a key of a channel or of the wallet.
  */
-public final class SignerService implements RpcService {
+public record SignerService(SignerCalls signer, ToolKeys keys) implements RpcService {
     private static final int MAX_SIGNATURES = 2_000;
-
-    private final SignerCalls signer;
-    private final ToolKeys keys;
-
-    public SignerService(SignerCalls signer, ToolKeys keys) {
-        this.signer = signer;
-        this.keys = keys;
-    }
 
     @Override
     public void register(Rpcs rpcs) {

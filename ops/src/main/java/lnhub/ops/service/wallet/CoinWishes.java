@@ -1,6 +1,7 @@
 package lnhub.ops.service.wallet;
 
 import java.util.List;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Requests;
 import lnhub.ops.lnrpc.OutPoint;
 import lnhub.protocol.transactions.CoinChoice;
@@ -18,7 +19,7 @@ public final class CoinWishes {
         List<lnhub.protocol.transactions.OutPoint> coins =
                 outpoints.stream().map(coin -> PsbtMessages.outPoint("outpoints", coin)).toList();
         if (coins.stream().distinct().count() < coins.size()) {
-            throw Requests.invalid("selected outpoints contain duplicate values");
+            throw Refusals.invalid("selected outpoints contain duplicate values");
         }
         return new CoinChoice(coins, leastConfirmations(minConfs, spendUnconfirmed));
     }
@@ -26,10 +27,10 @@ public final class CoinWishes {
     /** Whoever allows coins that no block has yet allows others, too: those pay. */
     public static int leastConfirmations(int minConfs, boolean spendUnconfirmed) {
         if (minConfs < 0) {
-            throw Requests.invalid("min_confs: minimum number of confirmations must be a non-negative number");
+            throw Refusals.invalid("min_confs: minimum number of confirmations must be a non-negative number");
         }
         if (minConfs > 0 && spendUnconfirmed) {
-            throw Requests.invalid("SpendUnconfirmed set to true with MinConfs > 0");
+            throw Refusals.invalid("SpendUnconfirmed set to true with MinConfs > 0");
         }
         return Math.max(1, minConfs);
     }

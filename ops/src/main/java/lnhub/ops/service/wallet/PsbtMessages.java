@@ -7,6 +7,7 @@ import java.util.function.IntUnaryOperator;
 import lnhub.actors.funding.PsbtCalls;
 import lnhub.actors.funding.PsbtCalls.Fund;
 import lnhub.actors.funding.PsbtCalls.Template;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.lnrpc.OutPoint;
@@ -40,7 +41,7 @@ final class PsbtMessages {
         Requests.refuse(request, "coin_selection_strategy");
         WalletMessages.checkAccount(request.getAccount());
         if (!(request.getMaxFeeRatio() >= 0)) {
-            throw Requests.invalid("max_fee_ratio must be 0 or more, got " + request.getMaxFeeRatio());
+            throw Refusals.invalid("max_fee_ratio must be 0 or more, got " + request.getMaxFeeRatio());
         }
         return new Fund(template(request), feerate(request, feeWithin),
                 CoinWishes.leastConfirmations(request.getMinConfs(), request.getSpendUnconfirmed()),
@@ -62,7 +63,7 @@ final class PsbtMessages {
             case PSBT -> new Template.Whole(Bytes.wrap(request.getPsbt().toByteArray()));
             case RAW -> payments(request.getRaw());
             case COIN_SELECT -> begun(request.getCoinSelect());
-            case TEMPLATE_NOT_SET -> throw Requests.invalid("transaction template missing, need to specify either PSBT"
+            case TEMPLATE_NOT_SET -> throw Refusals.invalid("transaction template missing, need to specify either PSBT"
                     + " or raw TX template");
         };
     }
@@ -80,7 +81,7 @@ final class PsbtMessages {
             case EXISTING_OUTPUT_INDEX -> new Template.Begun(psbt, Requests.within("existing_output_index",
                     begun.getExistingOutputIndex(), 0, Integer.MAX_VALUE));
             case ADD -> new Template.Begun(psbt, -1);
-            case CHANGEOUTPUT_NOT_SET -> throw Requests.invalid("coin_select must say where change goes: either add or"
+            case CHANGEOUTPUT_NOT_SET -> throw Refusals.invalid("coin_select must say where change goes: either add or"
                     + " existing_output_index");
         };
     }
@@ -92,7 +93,7 @@ final class PsbtMessages {
         if (request.getSatPerKw() != 0) {
             return perKw(request.getSatPerKw());
         }
-        return Requests.feeratePerKw(request.getSatPerVbyte(), 0).orElseThrow(() -> Requests.invalid(
+        return Requests.feeratePerKw(request.getSatPerVbyte(), 0).orElseThrow(() -> Refusals.invalid(
                 "fee definition missing, need to specify either target_conf, sat_per_vbyte or sat_per_kw"));
     }
 

@@ -3,6 +3,7 @@ package lnhub.ops.service.wallet;
 import com.google.protobuf.ByteString;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.funding.PsbtCalls;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Feerates;
 import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
@@ -26,15 +27,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /** PSBTs, and leases of the UTXOs that pay for them. */
-public final class PsbtService implements RpcService {
-    private final PsbtCalls psbts;
-    private final Feerates feerates;
-
-    public PsbtService(PsbtCalls psbts, Feerates feerates) {
-        this.psbts = psbts;
-        this.feerates = feerates;
-    }
-
+public record PsbtService(PsbtCalls psbts, Feerates feerates) implements RpcService {
     @Override
     public void register(Rpcs rpcs) {
         rpcs.unary(WalletKitGrpc.getLeaseOutputMethod(), this::leaseOutput);
@@ -46,7 +39,7 @@ public final class PsbtService implements RpcService {
     }
 
     private static Bytes32 id(ByteString id) {
-        return Requests.optional32("id", id).orElseThrow(() -> Requests.invalid("id must be 32 random bytes"));
+        return Requests.optional32("id", id).orElseThrow(() -> Refusals.invalid("id must be 32 random bytes"));
     }
 
     private CompletionStage<LeaseOutputResponse> leaseOutput(LeaseOutputRequest request) {

@@ -25,17 +25,9 @@ import lnhub.ops.walletrpc.WalletKitGrpc;
 import lnhub.protocol.units.Bytes32;
 
 /** Lists and streams the wallet's transactions. */
-public final class TransactionHistoryService implements RpcService {
+public record TransactionHistoryService(TransactionQueries transactions, OpenStreams streams) implements RpcService {
     /** As a height. */
     private static final int UNCONFIRMED = -1;
-
-    private final TransactionQueries transactions;
-    private final OpenStreams streams;
-
-    public TransactionHistoryService(TransactionQueries transactions, OpenStreams streams) {
-        this.transactions = transactions;
-        this.streams = streams;
-    }
 
     @Override
     public void register(Rpcs rpcs) {
@@ -72,7 +64,7 @@ public final class TransactionHistoryService implements RpcService {
         int start = Math.max(0, request.getStartHeight());
         int end = request.getEndHeight();
         if (end < UNCONFIRMED) {
-            throw Requests.invalid("end_height must be 0 or more, or -1 for all up to now, got " + end);
+            throw Refusals.invalid("end_height must be 0 or more, or -1 for all up to now, got " + end);
         }
         return end <= 0 ? new Range(start, Integer.MAX_VALUE, true)
                 : new Range(Math.min(start, end), Math.max(start, end), false);

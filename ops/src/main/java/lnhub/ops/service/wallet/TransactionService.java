@@ -43,19 +43,8 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /** Sends, publishes, labels and bumps transactions. */
-public final class TransactionService implements RpcService {
-    private final TransactionCalls transactions;
-    private final JointPayment joint;
-    private final FeeBumps bumps;
-    private final Feerates feerates;
-
-    public TransactionService(TransactionCalls transactions, JointPayment joint, FeeBumps bumps, Feerates feerates) {
-        this.transactions = transactions;
-        this.joint = joint;
-        this.bumps = bumps;
-        this.feerates = feerates;
-    }
-
+public record TransactionService(TransactionCalls transactions, JointPayment joint, FeeBumps bumps, Feerates feerates)
+        implements RpcService {
     @Override
     public void register(Rpcs rpcs) {
         rpcs.unary(LightningGrpc.getSendCoinsMethod(), request -> sendCoins(request, ""));

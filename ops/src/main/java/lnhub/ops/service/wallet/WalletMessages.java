@@ -9,8 +9,8 @@ import lnhub.actors.api.WalletBalance;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.rpc.WalletQueries;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Messages;
-import lnhub.ops.api.Requests;
 import lnhub.ops.lnrpc.AddressType;
 import lnhub.ops.lnrpc.EstimateFeeResponse;
 import lnhub.ops.lnrpc.OutPoint;
@@ -34,7 +34,7 @@ public final class WalletMessages {
 
     static void checkAccount(String account) {
         if (!account.isEmpty() && !account.equals(ACCOUNT)) {
-            throw Requests.invalid("account must be empty or \"" + ACCOUNT + "\": the wallet has only that one");
+            throw Refusals.invalid("account must be empty or \"" + ACCOUNT + "\": the wallet has only that one");
         }
     }
 

@@ -3,6 +3,7 @@ package lnhub.ops.service.wallet;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.rpc.WalletQueries;
+import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Feerates;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
@@ -22,17 +23,9 @@ import lnhub.ops.walletrpc.ListAddressesResponse;
 import lnhub.ops.walletrpc.WalletKitGrpc;
 
 /** The wallet's addresses, balance, UTXOs and fee estimates. */
-public final class WalletService implements RpcService {
+public record WalletService(WalletQueries wallet, Feerates feerates) implements RpcService {
     /** In blocks. */
     private static final int DEFAULT_TARGET = 6;
-
-    private final WalletQueries wallet;
-    private final Feerates feerates;
-
-    public WalletService(WalletQueries wallet, Feerates feerates) {
-        this.wallet = wallet;
-        this.feerates = feerates;
-    }
 
     @Override
     public void register(Rpcs rpcs) {
@@ -51,7 +44,7 @@ public final class WalletService implements RpcService {
         boolean taproot = switch (request.getType()) {
             case WITNESS_PUBKEY_HASH, UNUSED_WITNESS_PUBKEY_HASH -> false;
             case TAPROOT_PUBKEY, UNUSED_TAPROOT_PUBKEY -> true;
-            default -> throw Requests.invalid("type must be WITNESS_PUBKEY_HASH (p2wkh) or TAPROOT_PUBKEY (p2tr), got "
+            default -> throw Refusals.invalid("type must be WITNESS_PUBKEY_HASH (p2wkh) or TAPROOT_PUBKEY (p2tr), got "
                     + request.getType());
         };
         return wallet.newAddress(taproot)
@@ -90,7 +83,7 @@ public final class WalletService implements RpcService {
         Requests.refuse(request);
         WalletMessages.checkAccount(request.getAccount());
         if (request.getUnconfirmedOnly() && (request.getMinConfs() != 0 || request.getMaxConfs() != 0)) {
-            throw Requests.invalid("min_confs and max_confs must be zero if unconfirmed_only is true");
+            throw Refusals.invalid("min_confs and max_confs must be zero if unconfirmed_only is true");
         }
         int most = request.getMaxConfs() == 0 && !request.getUnconfirmedOnly() ? Integer.MAX_VALUE
                 : request.getMaxConfs();
@@ -100,7 +93,7 @@ public final class WalletService implements RpcService {
 
     private CompletionStage<List<Utxo>> utxos(int least, int most) {
         if (least < 0 || least > most) {
-            throw Requests.invalid("min_confs must be 0 to max_confs, got " + least + " and " + most);
+            throw Refusals.invalid("min_confs must be 0 to max_confs, got " + least + " and " + most);
         }
         return wallet.utxos().thenApply(utxos -> utxos.stream()
                 .filter(utxo -> utxo.output().confirmations() >= least && utxo.output().confirmations() <= most)

@@ -34,15 +34,9 @@ import lnhub.persistence.tables.TowerSessions;
 import lnhub.protocol.crypto.PublicKey;
 
 /** lnd's watchtower client. */
-public final class WatchtowerService implements RpcService {
+public record WatchtowerService(TowerCalls towers) implements RpcService {
     private static final int KW_PER_VBYTE = 250;
     private static final long MAX_UINT32 = 0xFFFF_FFFFL;
-
-    private final TowerCalls towers;
-
-    public WatchtowerService(TowerCalls towers) {
-        this.towers = towers;
-    }
 
     @Override
     public void register(Rpcs rpcs) {
