@@ -367,6 +367,24 @@ class PaymentApiIT {
         Await.until("the success to count", () -> alice.lightning.queryRoutes(request).getSuccessProb() == 0.95 * 0.95);
     }
 
+    @Test
+    void aPairThatHasJustFailedOrIsIgnoredGivesNoRoute() {
+        alice.router.xImportMissionControl(XImportMissionControlRequest.newBuilder().setForce(true)
+                .addPairs(PairHistory.newBuilder().setNodeFrom(hub.key()).setNodeTo(bob.key()).setHistory(PairData
+                        .newBuilder().setFailTime(Instant.now().getEpochSecond()).setFailAmtMsat(AMOUNT_MSAT)))
+                .build());
+        try {
+            assertThat(alice.lightning.queryRoutes(routeToBob().build()).getRoutesList()).hasSize(1);
+            assertThatThrownBy(() -> alice.lightning.queryRoutes(routeToBob().setUseMissionControl(true).build()))
+                    .hasMessageContaining("unable to find a path to destination");
+            assertThatThrownBy(() -> alice.lightning.queryRoutes(routeToBob()
+                    .addIgnoredPairs(NodePair.newBuilder().setFrom(hub.key()).setTo(bob.key())).build()))
+                    .hasMessageContaining("unable to find a path to destination");
+        } finally {
+            alice.router.resetMissionControl(ResetMissionControlRequest.getDefaultInstance());
+        }
+    }
+
     private QueryRoutesRequest.Builder routeToBob() {
         return QueryRoutesRequest.newBuilder().setPubKey(bob.id).setAmtMsat(AMOUNT_MSAT).addRouteHints(toBob);
     }

@@ -19,6 +19,7 @@ import lnhub.persistence.tables.NodePairs;
 import lnhub.persistence.tables.NodePairs.Change;
 import lnhub.persistence.tables.NodePairs.Row;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.routing.path.Avoid;
 import lnhub.routing.path.NodePair;
 import lnhub.routing.path.PairResult;
 import org.slf4j.Logger;
@@ -38,6 +39,8 @@ public final class MissionControl {
     private static final int MOST_WAITING = 5_000;
     /** With H2 the channels' events wait for each write. */
     private static final int MOST_AT_ONCE = 100;
+    /** lnd finds no route that is less likely to succeed. */
+    private static final double MIN_PROBABILITY = 0.01;
 
     private final NodePairs table;
     private final Questions blocking;
@@ -199,6 +202,22 @@ public final class MissionControl {
     public CompletionStage<Row> history(PublicKey from, PublicKey to) {
         return ask(this::write).thenApply(all ->
                 all.rows().getOrDefault(new NodePair(from, to), new Row(from, to, 0, 0, 0, 0, 0)));
+    }
+
+    /**
+     * As {@link #penalties}, with the latest results, and a pair that has just failed is banned: clients query and send
+     * in turn until no route is left.
+     */
+    public CompletionStage<Map<NodePair, Long>> penaltiesForQuery(long amountMsat) {
+        return ask(this::write).thenApply(all -> {
+            Map<NodePair, Long> penalties = penalties(amountMsat);
+            all.rows().forEach((pair, row) -> {
+                if (probability(row, amountMsat) < MIN_PROBABILITY) {
+                    penalties.put(pair, Avoid.BANNED);
+                }
+            });
+            return penalties;
+        });
     }
 
     /** That an HTLC gets through, from 0 to 1. */

@@ -85,6 +85,11 @@ public final class RouteQueries {
 
     /** The cheapest route; refuses with NOT_FOUND. */
     public CompletionStage<List<RouteHop>> find(Query query) {
+        return find(query, Map.of());
+    }
+
+    /** @param penaltiesMsat of mission control, as in {@link Avoid#pairsMsat} */
+    public CompletionStage<List<RouteHop>> find(Query query, Map<NodePair, Long> penaltiesMsat) {
         Refusals.within("the amount in millisatoshi", query.amountMsat(), 1, Invoice.MAX_AMOUNT_MSAT);
         Refusals.within("the final cltv_expiry_delta", query.finalCltvExpiryDelta(), 0, MAX_FINAL_DELTA);
         Refusals.within("the number of routing hints", query.routeHints().size(), 0, RouteHints.MAX);
@@ -95,8 +100,8 @@ public final class RouteQueries {
         RouteLimits limits = limits(query);
         // Clients know by these words that there is nothing left to try.
         return services.tables().ask(() -> htlcs(Circle.real(
-                search(query, limits).orElseThrow(() -> Refusals.notFound(NO_PATH)), query.destination()),
-                query.finalCltvExpiryDelta()));
+                search(query, limits, penaltiesMsat).orElseThrow(() -> Refusals.notFound(NO_PATH)),
+                query.destination()), query.finalCltvExpiryDelta()));
     }
 
     private boolean isCircular(Query query) {
@@ -114,10 +119,10 @@ public final class RouteQueries {
         return new RouteLimits(query.feeLimitMsat(), limit - query.finalCltvExpiryDelta(), RouteLimits.MAX_HOPS);
     }
 
-    private Optional<Route> search(Query query, RouteLimits limits) {
+    private Optional<Route> search(Query query, RouteLimits limits, Map<NodePair, Long> penaltiesMsat) {
         PathFinder finder = paths.get();
         PublicKey end = isCircular(query) ? Circle.OURSELVES : query.destination();
-        Avoid avoid = avoid(query.restrictions(), finder.graph(), end);
+        Avoid avoid = avoid(query, penaltiesMsat, finder.graph(), end);
         PeerPolicies peers = new PeerPolicies(finder.graph(), services.network().peerUpdates());
         List<NodeChannel> out = services.channels().all().all().stream()
                 .filter(channel -> mayBegin(channel, query, avoid)).toList();
@@ -155,17 +160,20 @@ public final class RouteQueries {
                 && !rules.ignoredPairs().contains(new NodePair(channel.peer(), services.facts().nodeId()))).toList();
     }
 
-    private static Avoid avoid(Restrictions rules, Graph graph, PublicKey end) {
+    private static Avoid avoid(Query query, Map<NodePair, Long> penaltiesMsat, Graph graph, PublicKey end) {
+        Restrictions rules = query.restrictions();
+        Map<NodePair, Long> pairs = new HashMap<>();
+        // In a circle another key stands for this node at the end.
+        penaltiesMsat.forEach((pair, msat) ->
+                pairs.put(pair.to().equals(query.destination()) ? new NodePair(pair.from(), end) : pair, msat));
+        rules.ignoredPairs().forEach(pair -> pairs.put(pair, Avoid.BANNED));
         Map<DirectedChannel, Long> banned = new HashMap<>();
         rules.ignoredEdges().forEach(one -> graph.channel(one.shortChannelId()).ifPresent(channel ->
                 banned.put(new DirectedChannel(one.shortChannelId(), channel.nodeId(one.fromSecond() ? 1 : 0)),
                         Avoid.BANNED)));
-        rules.ignoredPairs().forEach(pair -> channels(graph, pair.to())
-                .filter(channel -> other(channel, pair.to()).equals(pair.from()))
-                .forEach(channel -> ban(channel, pair.from(), banned)));
         rules.lastHop().ifPresent(last -> channels(graph, end).filter(channel -> !other(channel, end).equals(last))
                 .forEach(channel -> ban(channel, other(channel, end), banned)));
-        return new Avoid(rules.ignoredNodes(), banned);
+        return new Avoid(rules.ignoredNodes(), banned, pairs);
     }
 
     private static void ban(Channel channel, PublicKey from, Map<DirectedChannel, Long> banned) {

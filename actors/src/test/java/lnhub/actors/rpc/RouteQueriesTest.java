@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -32,6 +33,7 @@ import lnhub.routing.graph.Channel;
 import lnhub.routing.graph.Direction;
 import lnhub.routing.graph.Graph;
 import lnhub.routing.graph.UpdateBudget;
+import lnhub.routing.path.Avoid;
 import lnhub.routing.path.NodePair;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,6 +129,24 @@ class RouteQueriesTest {
                 null)), Refused.Code.NOT_FOUND, "unable to find a path to destination");
         assertRefused(() -> find(SHOP, rules(Set.of(), Set.of(new NodePair(TestStates.NODE, TestStates.PEER)), Set.of(),
                 null)),
+                Refused.Code.NOT_FOUND, "unable to find a path to destination");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 2", "1000000, 3", "9223372036854775807, 3"})
+    void aRouteAvoidsAPairThatMissionControlPenalises(long penaltyMsat, int hops) throws Exception {
+        Query query = new Query(SHOP, AMOUNT, DELTA, 10_000, List.of(), Restrictions.leavingBy(List.of()));
+        assertThat(TestHub.get(new RouteQueries(hub.services).find(query,
+                Map.of(new NodePair(TestStates.PEER, SHOP), penaltyMsat)))).hasSize(hops);
+    }
+
+    @Test
+    void aCircleDoesNotComeBackOverABannedPair() throws Exception {
+        Query circle = new Query(TestStates.NODE, AMOUNT, DELTA, 10_000, List.of(),
+                Restrictions.leavingBy(List.of(TestStates.id(1))));
+        RouteQueries routes = new RouteQueries(hub.services);
+        assertThat(TestHub.get(routes.find(circle))).hasSize(2);
+        assertRefused(() -> routes.find(circle, Map.of(new NodePair(TestStates.PEER, TestStates.NODE), Avoid.BANNED)),
                 Refused.Code.NOT_FOUND, "unable to find a path to destination");
     }
 

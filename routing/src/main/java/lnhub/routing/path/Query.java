@@ -147,25 +147,24 @@ final class Query {
     }
 
     private void penalise(DirectedChannel channel, long penaltyMsat) {
-        double penalty = penaltyMsat == Avoid.BANNED ? Double.POSITIVE_INFINITY : penaltyMsat;
         Edges edges = network.edges();
         network.graph().channel(channel.shortChannelId()).ifPresent(known -> {
             int edge = edges.find(known.shortChannelId().value(), index(otherEnd(known, channel.from())));
             if (edge >= 0 && nodeId(edges.from[edge]).equals(channel.from())) {
-                penalise(edge, penalty);
+                penalise(edge, penaltyMsat);
             }
         });
         for (int edge = 0; edge < extra.size(); edge++) {
             if (extra.shortChannelId[edge] == channel.shortChannelId().value()
                     && nodeId(extra.from[edge]).equals(channel.from())) {
-                penalise(edges.size() + edge, penalty);
+                penalise(edges.size() + edge, penaltyMsat);
             }
         }
     }
 
-    private void penalise(int edge, double penaltyMsat) {
+    private void penalise(int edge, long penaltyMsat) {
         penalised.set(edge);
-        penalties.put(edge, penaltyMsat);
+        penalties.put(edge, penaltyMsat == Avoid.BANNED ? Double.POSITIVE_INFINITY : penaltyMsat);
     }
 
     private static PublicKey otherEnd(Channel channel, PublicKey from) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.payment.MissionControl;
+import lnhub.actors.payment.RouteHop;
 import lnhub.actors.rpc.InvoiceCalls;
 import lnhub.actors.rpc.RouteQueries;
 import lnhub.actors.rpc.RouteQueries.Query;
@@ -41,7 +42,11 @@ public record RouteService(InvoiceCalls invoices, RouteQueries routes, MissionCo
 
     /** Clients send a route back as they got it, so it has the records for the destination, as in lnd. */
     private CompletionStage<QueryRoutesResponse> queryRoutes(QueryRoutesRequest request) {
-        return routes.find(RouteMessages.query(request)).thenApply(htlcs -> {
+        Query query = RouteMessages.query(request);
+        CompletionStage<List<RouteHop>> found = !request.getUseMissionControl() ? routes.find(query)
+                : missionControl.penaltiesForQuery(query.amountMsat())
+                        .thenCompose(penalties -> routes.find(query, penalties));
+        return found.thenApply(htlcs -> {
             Route.Builder route = RouteMessages.route(htlcs, routes::capacitySat);
             RouteMessages.lastHop(route).putAllCustomRecords(request.getDestCustomRecordsMap());
             // Without mission control lnd takes every hop for certain.
