@@ -166,6 +166,6 @@ class NetworkApiTest {
         assertThat(version.getAppMajor()).isZero();
         assertThat(version.getAppMinor()).isEqualTo(21);
         assertThat(version.getVersion()).isEqualTo("0.1");
-        assertThat(version.getBuildTagsList()).doesNotContain("signrpc", "lnrpc", "hubrpc", "verrpc");
+        assertThat(version.getBuildTagsList()).doesNotContain("lnrpc", "hubrpc", "verrpc");
     }
 }

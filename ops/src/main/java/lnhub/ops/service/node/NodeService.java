@@ -37,12 +37,9 @@ import lnhub.ops.verrpc.VersionerGrpc;
 public record NodeService(NodeQueries node, MemberQueries members, HubMetrics metrics, ProcessControl process,
         Runnable stop) implements RpcService {
     static final int LND_MINOR = 21;
-    /**
-     * Services that lnd has only when it was built with a tag of their name. Not signrpc, of which there is a part
-     * only: Loop looks for that tag, and would begin swaps that it cannot sign for.
-     */
+    /** Services that lnd has only when it was built with a tag of their name. Its tools check for these tags. */
     private static final Set<String> OPTIONAL = Set.of("autopilotrpc", "chainrpc", "invoicesrpc", "peersrpc",
-            "walletrpc", "watchtowerrpc", "wtclientrpc");
+            "signrpc", "walletrpc", "watchtowerrpc", "wtclientrpc");
 
     @Override
     public void register(Rpcs rpcs) {
