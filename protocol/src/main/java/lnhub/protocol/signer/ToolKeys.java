@@ -26,7 +26,7 @@ public final class ToolKeys {
      * for Loop's swaps, 138 for LNURL-auth, 42060 to 42062 for static addresses, 42068 and 42069 for Instant Out.
      */
     public static final List<Integer> FAMILIES = List.of(21, 99, 138, 42060, 42061, 42062, 42068, 42069);
-    /** How many of a family's first keys, and of its last, a search by public key derives. */
+    /** How many keys of a family count as lnd's, and so are searched, if the import did not read lnd's index. */
     public static final int SEARCHED = 20_000;
     private static final int SHARED_KEY_FAMILY = 21;
 
@@ -60,14 +60,16 @@ public final class ToolKeys {
     }
 
     /**
-     * Searches each family from both ends, since the latest keys are the likeliest, and lnd's are the first.
+     * Searches each family from both ends, since the latest keys are the likeliest, and lnd's are the first. It
+     * leaves none out: any client with address:read can have keys handed out, and must not hide a swap's key so.
      *
      * @param counts by family, how many keys were handed out
      * @return those that were found
      */
     public Map<PublicKey, Locator> find(Set<PublicKey> wanted, Map<Integer, Integer> counts) {
         Map<PublicKey, Locator> found = new HashMap<>();
-        for (int step = 0; step < 2 * SEARCHED && found.size() < wanted.size(); step++) {
+        int most = counts.values().stream().reduce(0, Math::max);
+        for (int step = 0; step < most && found.size() < wanted.size(); step++) {
             for (int family : FAMILIES) {
                 int count = counts.getOrDefault(family, 0);
                 if (step < count) {

@@ -54,4 +54,11 @@ class ToolKeysTest {
                     .isEqualTo(index < 5 ? Map.of(key, locator) : Map.of());
         }
     }
+
+    @Test
+    void noNumberOfOtherKeysHidesOne() {
+        Locator middle = new Locator(99, 20_000);
+        PublicKey key = keys.publicKey(middle);
+        assertThat(keys.find(Set.of(key), Map.of(99, 40_001))).isEqualTo(Map.of(key, middle));
+    }
 }
