@@ -240,7 +240,7 @@ class NodeApiIT {
     @Order(0)
     void tellsItsVersionStateAndStats() {
         assertThat(alice.lightning().getInfo(GetInfoRequest.getDefaultInstance()).getVersion())
-                .startsWith("0.21.0-beta ");
+                .startsWith("0.22.0-beta ");
         assertThat(alice.state().getState(GetStateRequest.getDefaultInstance()).getState())
                 .isEqualTo(WalletState.SERVER_ACTIVE);
         assertThat(alice.state().subscribeState(SubscribeStateRequest.getDefaultInstance()).next().getState())

@@ -164,7 +164,7 @@ class NetworkApiTest {
     void getVersionHasLndsNumbersAndOurText() {
         Version version = VersionerGrpc.newBlockingStub(channel).getVersion(VersionRequest.getDefaultInstance());
         assertThat(version.getAppMajor()).isZero();
-        assertThat(version.getAppMinor()).isEqualTo(21);
+        assertThat(version.getAppMinor()).isEqualTo(22);
         assertThat(version.getVersion()).isEqualTo("0.1");
         assertThat(version.getBuildTagsList()).doesNotContain("lnrpc", "hubrpc", "verrpc");
     }

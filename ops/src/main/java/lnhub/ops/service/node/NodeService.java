@@ -36,7 +36,7 @@ import lnhub.ops.verrpc.VersionerGrpc;
 /** The node and the process that answers. */
 public record NodeService(NodeQueries node, MemberQueries members, HubMetrics metrics, ProcessControl process,
         Runnable stop) implements RpcService {
-    static final int LND_MINOR = 21;
+    static final int LND_MINOR = 22;
     /** Services that lnd has only when it was built with a tag of their name. Its tools check for these tags. */
     private static final Set<String> OPTIONAL = Set.of("autopilotrpc", "chainrpc", "invoicesrpc", "peersrpc",
             "signrpc", "walletrpc", "watchtowerrpc", "wtclientrpc");
