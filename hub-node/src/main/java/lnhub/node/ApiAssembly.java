@@ -136,7 +136,7 @@ final class ApiAssembly implements AutoCloseable {
                 new RouteService(invoices, new RouteQueries(node), actors.missionControl()),
                 new MissionControlService(actors.missionControl()),
                 new GraphService(graph, streams),
-                new PeerService(new PeerCalls(node), node.network().announcement(), streams),
+                new PeerService(new PeerCalls(node), node.announcement(), streams),
                 new ForwardingService(history, new InterceptorCalls(node), streams),
                 new PolicyService(policies),
                 new FeeService(aliases, fees),

@@ -9,13 +9,13 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import lnhub.actors.Stages;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.cluster.ServiceKeys;
@@ -98,17 +98,16 @@ public final class Acceptors {
             return CompletableFuture.completedStage(new Verdict.Refused("too many others want to open a channel"));
         }
         AcceptorRequest request = request(peer, message);
-        List<CompletableFuture<Verdict>> answers = asked.stream().map(program -> ask(program, request)).toList();
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)).thenApply(done -> {
+        return Stages.all(asked.stream().map(program -> ask(program, request))).thenApply(answers -> {
             waiting.decrementAndGet();
-            return answers.stream().map(CompletableFuture::join).reduce(Verdict.ACCEPTED, Verdict::both);
+            return answers.stream().reduce(Verdict.ACCEPTED, Verdict::both);
         });
     }
 
-    private CompletableFuture<Verdict> ask(ActorRef<AcceptorMessage> program, AcceptorRequest request) {
+    private CompletionStage<Verdict> ask(ActorRef<AcceptorMessage> program, AcceptorRequest request) {
         return AskPattern.<AcceptorMessage, Verdict>ask(program, replyTo ->
                 new AcceptorMessage.Question(request, replyTo), HEARD_WITHIN, system.scheduler())
-                .exceptionally(silent -> Verdict.REJECTED).toCompletableFuture();
+                .exceptionally(silent -> Verdict.REJECTED);
     }
 
     /** Of a fixed size, whatever the peer has added to its message. */

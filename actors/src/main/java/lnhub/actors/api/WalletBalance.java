@@ -8,12 +8,6 @@ package lnhub.actors.api;
  */
 public record WalletBalance(long confirmedSat, long unconfirmedSat, long lockedSat, long feeReserveSat,
         long promisedPerKw, long uncountedSat) {
-    /** Of a wallet whose UTXOs all count. */
-    public WalletBalance(long confirmedSat, long unconfirmedSat, long lockedSat, long feeReserveSat,
-            long promisedPerKw) {
-        this(confirmedSat, unconfirmedSat, lockedSat, feeReserveSat, promisedPerKw, 0);
-    }
-
     public double promisedSatPerVbyte() {
         return promisedPerKw / 250.0;
     }

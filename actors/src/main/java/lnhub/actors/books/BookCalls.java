@@ -136,7 +136,7 @@ public final class BookCalls {
 
     private Map<Account, Name> readNames() throws SQLException {
         Map<ChannelRef, BookChannels.Summary> channels = books.channels().all();
-        Map<PublicKey, Bytes32> aliases = new KnownAliases(services.network().graph(), books.peers())
+        Map<PublicKey, Bytes32> aliases = new KnownAliases(services::graph, books.peers())
                 .update(channels.values().stream().map(channel -> channel.label().peer()).toList());
         Map<Account, Name> all = new HashMap<>();
         channels.forEach((ref, channel) -> all.put(Account.of(ref), new Name(channel.label(),

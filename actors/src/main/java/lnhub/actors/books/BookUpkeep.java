@@ -36,7 +36,7 @@ public final class BookUpkeep {
         this.calls = calls;
         this.blocking = blocking;
         this.keepForwards = keepForwards;
-        this.aliases = new KnownAliases(services.network().graph(), services.tables().books().peers());
+        this.aliases = new KnownAliases(services::graph, services.tables().books().peers());
     }
 
     public void start() {

@@ -3,10 +3,8 @@ package lnhub.actors.funding;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
-import akka.actor.typed.RecipientRef;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
@@ -131,18 +129,13 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
         errand.whenGivenUp(() -> self.tell(new GivenUp()));
         for (int i = 0; i < parts.size(); i++) {
             int part = i;
-            CompletionStage<PeerCommand.Status> status = AskPattern.ask(peer(part), PeerCommand.Query::new,
-                    LOOK_EVERY, context.getSystem().scheduler());
-            context.pipeToSelf(status, (known, failure) -> new Found(part, known, failure));
+            context.pipeToSelf(services.ask(parts.get(part).order.peer(), PeerCommand.Query::new, LOOK_EVERY),
+                    (known, failure) -> new Found(part, known, failure));
         }
     }
 
-    private RecipientRef<PeerCommand> peer(int part) {
-        return services.channels().peers().apply(parts.get(part).order.peer());
-    }
-
     private void tell(Part part, Command command) {
-        services.channels().entities().apply(part.wanted.orElseThrow().ref()).tell(new ChannelCommand.Tell(command));
+        services.tell(part.wanted.orElseThrow().ref(), command);
     }
 
     @Override
@@ -195,7 +188,7 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
             return Behaviors.same();
         }));
         part.idle = false;
-        peer(found.part).tell(new PeerCommand.OpenUnfunded(
+        services.channels().peers().apply(part.order.peer()).tell(new PeerCommand.OpenUnfunded(
                 part.order.toPeer(part.order.request(), services, found.status, outcomes)));
     }
 
@@ -301,8 +294,7 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
     }
 
     private CompletionStage<ChannelCommand.Snapshot> query(Part part) {
-        return AskPattern.ask(services.channels().entities().apply(part.wanted.orElseThrow().ref()),
-                ChannelCommand.Query::new, LOOK_EVERY, getContext().getSystem().scheduler());
+        return services.ask(part.wanted.orElseThrow().ref(), ChannelCommand.Query::new, LOOK_EVERY);
     }
 
     // --- afterwards ---

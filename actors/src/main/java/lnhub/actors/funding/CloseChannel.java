@@ -12,8 +12,4 @@ import lnhub.protocol.transactions.OutPoint;
  */
 public record CloseChannel(OutPoint channelPoint, boolean force, OptionalInt feeratePerKw,
         Optional<String> deliveryAddress, OptionalInt highestPerKw, boolean noWait, boolean trustImport) {
-    public CloseChannel(OutPoint channelPoint, boolean force, OptionalInt feeratePerKw,
-            Optional<String> deliveryAddress, OptionalInt highestPerKw, boolean noWait) {
-        this(channelPoint, force, feeratePerKw, deliveryAddress, highestPerKw, noWait, false);
-    }
 }

@@ -190,8 +190,7 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
         }
         if (asked) {
             if (request.trustImport() && now instanceof Live live && live.funded().untrustedImport()) {
-                services.channels().entities().apply(channel.ref())
-                        .tell(new ChannelCommand.Tell(new Command.TrustImport()));
+                services.tell(channel.ref(), new Command.TrustImport());
             }
             Command command = request.force() ? new Command.ForceClose(OnChain.BY_OPERATOR)
                     : new Command.Close(request.feeratePerKw(), request.highestPerKw(),
@@ -309,7 +308,7 @@ public final class CloseStream extends AbstractBehavior<CloseStream.Message> {
             case TooLate late -> feed.failed(new Refused(Refused.Code.DEADLINE_EXCEEDED, "the channel has not begun to "
                     + "close as asked, as far as is known: it may have restarted just then, so look at it and ask "
                     + "again"));
-            case Cancel cancel -> feed.cancelled();
+            case Cancel cancel -> feed.cancel();
         }
         return feed.hasEnded() && searched ? Behaviors.stopped() : this;
     }

@@ -2,7 +2,6 @@ package lnhub.actors.funding;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +9,6 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
@@ -31,7 +29,6 @@ public final class FundingCalls {
     private final SharedFunding funding;
     private final FundingSteps steps;
     private final FundingAddresses addresses;
-    private final AtomicLong actors = new AtomicLong();
     private final AtomicInteger underWay = new AtomicInteger();
 
     /**
@@ -83,8 +80,7 @@ public final class FundingCalls {
         }
         return Errand.of(errand -> {
             CompletableFuture<List<OutPoint>> answer = new CompletableFuture<>();
-            services.system().systemActorOf(BatchOpening.create(services, request, funding, errand, answer),
-                    "batch-opening-" + actors.incrementAndGet(), Props.empty());
+            services.spawn("batch-opening", BatchOpening.create(services, request, funding, errand, answer));
             return answer.whenComplete((opened, failure) -> underWay.decrementAndGet());
         });
     }
@@ -112,8 +108,7 @@ public final class FundingCalls {
     }
 
     private Subscription start(Behavior<OpenStream.Message> opening) {
-        ActorRef<OpenStream.Message> stream =
-                services.system().systemActorOf(opening, "open-stream-" + actors.incrementAndGet(), Props.empty());
+        ActorRef<OpenStream.Message> stream = services.spawn("open-stream", opening);
         return () -> stream.tell(new OpenStream.Cancel());
     }
 }

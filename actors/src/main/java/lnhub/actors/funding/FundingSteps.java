@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import lnhub.actors.Stages;
 import lnhub.actors.api.Refused;
 import lnhub.actors.cluster.ServiceKeys;
 import lnhub.actors.funding.StepMessage.Answer;
@@ -96,12 +97,9 @@ final class FundingSteps {
     }
 
     private CompletionStage<Answer> elsewhere(Bytes32 id, FundingStep step) {
-        List<CompletableFuture<Answer>> asked = processes.stream()
-                .filter(process -> process.path().address().hasGlobalScope())
-                .map(process -> ask(process, id, step).toCompletableFuture()).toList();
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenApply(done -> {
-            List<Answer> answers = asked.stream().map(CompletableFuture::join)
-                    .filter(answer -> !answer.equals(Answer.UNKNOWN)).toList();
+        return Stages.all(processes.stream().filter(process -> process.path().address().hasGlobalScope())
+                .map(process -> ask(process, id, step))).thenApply(all -> {
+            List<Answer> answers = all.stream().filter(answer -> !answer.equals(Answer.UNKNOWN)).toList();
             return answers.stream().filter(answer -> !answer.equals(Answer.SILENCE)).findFirst()
                     .orElse(answers.isEmpty() ? Answer.UNKNOWN : Answer.SILENCE);
         });

@@ -15,38 +15,23 @@ import lnhub.protocol.units.Bytes;
  * How much the wallet can put into one more channel. Only the wallet knows, which may be bitcoind's: it makes the
  * transaction, and gives the coins back.
  */
-final class LargestFunding {
+record LargestFunding(ApiServices services, int feeratePerKw, CoinChoice coins) {
     /** As long as that of a real funding output: a hash that has no script. */
     private static final Bytes SCRIPT = Bytes.fromHex("0020" + "00".repeat(32));
     /** Each comes nearer by what the last one lacked. */
     private static final int ATTEMPTS = 10;
 
-    private final ApiServices services;
-    private final int feeratePerKw;
-    private final CoinChoice coins;
-
-    private LargestFunding(ApiServices services, int feeratePerKw, CoinChoice coins) {
-        this.services = services;
-        this.feeratePerKw = feeratePerKw;
-        this.coins = coins;
-    }
-
     /** @return satoshi; refuses when no channel may be that small */
-    static CompletionStage<Long> find(ApiServices services, int feeratePerKw, CoinChoice coins) {
-        LargestFunding funding = new LargestFunding(services, feeratePerKw, coins);
-        SendAllFee fee = new SendAllFee(SCRIPT.length(), policy(services).minFundingSat(), coins);
+    CompletionStage<Long> find() {
+        ChannelPolicy policy = services.facts().channelPolicy();
+        SendAllFee fee = new SendAllFee(SCRIPT.length(), policy.minFundingSat(), coins);
         return Refusals.ofWallet(ExpectedChannels.count(services, 1, () -> fee
                 .checkedBalance(services.chain().wallet(), feeratePerKw)
-                .thenCompose(balance -> funding.attempt(Math.min(balance.confirmedSat(), policy(services)
-                        .maxFundingSat()), ATTEMPTS))));
-    }
-
-    private static ChannelPolicy policy(ApiServices services) {
-        return services.facts().channelPolicy();
+                .thenCompose(balance -> attempt(Math.min(balance.confirmedSat(), policy.maxFundingSat()), ATTEMPTS))));
     }
 
     private CompletionStage<Long> attempt(long sat, int left) {
-        long leastSat = policy(services).minFundingSat();
+        long leastSat = services.facts().channelPolicy().minFundingSat();
         if (sat < leastSat) {
             return CompletableFuture.failedFuture(Refusals.precondition("the wallet can put " + Math.max(0, sat)
                     + " sat into a channel now, without what it keeps for fees, and the least is " + leastSat));

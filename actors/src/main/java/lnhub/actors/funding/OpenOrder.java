@@ -8,7 +8,6 @@ import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.ChosenFeerate;
 import lnhub.actors.services.Refusals;
-import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.kryo.Capability;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.OpenLimits;
@@ -36,11 +35,6 @@ public record OpenOrder(PublicKey peer, OpenRequest request, Optional<Commitment
         OptionalLong feeBaseMsat, OptionalLong feePpm, String memo) {
     private static final long MAX_FEE = 0xFFFF_FFFFL;
 
-    public OpenOrder(PublicKey peer, OpenRequest request) {
-        this(peer, request, Optional.empty(), Optional.empty(), OptionalInt.empty(), false, CoinChoice.ANY,
-                OptionalLong.empty(), OptionalLong.empty(), "");
-    }
-
     boolean hasFees() {
         return feeBaseMsat.isPresent() || feePpm.isPresent();
     }
@@ -54,8 +48,7 @@ public record OpenOrder(PublicKey peer, OpenRequest request, Optional<Commitment
                     policy.maxFundingSat());
             checkAgainst(request.fundingSat(), policy);
         }
-        if (!request.limits().equals(OpenLimits.NONE)
-                && !AkkaKryoSerializer.registry(services.system()).clusterVersion().allows(Capability.OPEN_LIMITS)) {
+        if (!request.limits().equals(OpenLimits.NONE) && !services.allows(Capability.OPEN_LIMITS)) {
             throw Refusals.precondition("a channel can have limits of its own only after the upgrade is committed:"
                     + " run \"hub cluster commit-version\", or leave them out");
         }

@@ -9,34 +9,25 @@ import java.util.stream.Collectors;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.ChosenCoins;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.entity.SecretSource;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.AwakeChannels;
 import lnhub.actors.services.ChosenFeerate;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.channel.OpenRequest;
-import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
 
-/** Settles the amount and the feerate of a checked order, and stores its fees, before the peer hears of it. */
-final class OpenPreparation {
-    private static final SecureRandom RANDOM = new SecureRandom();
-
-    private final ApiServices services;
-    private final OpenOrder order;
-    private final ChannelRef ref;
+/**
+ * Settles the amount and the feerate of a checked order, and stores its fees, before the peer hears of it.
+ *
+ * @param ref under which the channel must be opened
+ */
+record OpenPreparation(ApiServices services, OpenOrder order, ChannelRef ref) {
+    private static final SecretSource RANDOM = SecretSource.of(new SecureRandom());
 
     OpenPreparation(ApiServices services, OpenOrder order) {
-        this.services = services;
-        this.order = order;
-        byte[] random = new byte[Bytes32.SIZE];
-        RANDOM.nextBytes(random);
-        this.ref = ChannelRef.with(order.peer().toArray(), Bytes32.wrap(random));
-    }
-
-    /** Under which the channel must be opened. */
-    ChannelRef ref() {
-        return ref;
+        this(services, order, ChannelRef.with(order.peer().toArray(), RANDOM.next()));
     }
 
     CompletionStage<OpenRequest> run() {
@@ -62,7 +53,7 @@ final class OpenPreparation {
         }
         // The amount fits one feerate only, so that one is fixed now.
         int feerate = chosen.orElseGet(() -> Math.max(chain.feeratePerKw(), chain.mempoolMinimum()));
-        return LargestFunding.find(services, feerate, order.utxos()).thenApply(sat -> {
+        return new LargestFunding(services, feerate, order.utxos()).find().thenApply(sat -> {
             order.checkAgainst(sat, services.facts().channelPolicy());
             return request.withFunding(sat, OptionalInt.of(feerate));
         });

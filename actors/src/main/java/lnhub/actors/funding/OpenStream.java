@@ -13,7 +13,6 @@ import lnhub.actors.StageFailure;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Updates;
 import lnhub.actors.directory.ClosingTransactions;
-import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.ChosenFeerate;
@@ -128,7 +127,7 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
     private Behavior<Message> stopped() {
         follower.ifPresent(ChannelFollower::stop);
         outside.flatMap(OutsideFunding::waiting).ifPresent(channel ->
-                tell(channel, new Command.GiveUpOpening("nobody funds it any more")));
+                services.tell(channel.ref(), new Command.GiveUpOpening("nobody funds it any more")));
         outside.ifPresent(OutsideFunding::stop);
         feed.failed(asked ? uncertain("the node is stopping") : Refusals.unavailable("the node is stopping"));
         return this;
@@ -160,7 +159,7 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
         }
         // A program may fund a channel that it does not listen to.
         if (left && outside.map(OutsideFunding::isOver).orElse(true)) {
-            feed.cancelled();
+            feed.cancel();
         }
         return feed.hasEnded() ? Behaviors.stopped() : this;
     }
@@ -199,13 +198,9 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
 
     // --- funded from outside ---
 
-    private void tell(Effect.Outcome.FundingWanted channel, Command command) {
-        services.channels().entities().apply(channel.ref()).tell(new ChannelCommand.Tell(command));
-    }
-
     private void wanted(OutsideFunding program, Effect.Outcome.FundingWanted wanted) {
         if (program.isOver()) {
-            tell(wanted, new Command.GiveUpOpening("the operator has given it up"));
+            services.tell(wanted.ref(), new Command.GiveUpOpening("the operator has given it up"));
         } else {
             feed.next(program.wanted(wanted));
         }
@@ -215,7 +210,7 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
         try {
             OutsideFunding program = outside.orElseThrow();
             Optional<Effect.Outcome.FundingWanted> channel = program.waiting();
-            program.step(step).ifPresent(command -> tell(channel.orElseThrow(), command));
+            program.step(step).ifPresent(command -> services.tell(channel.orElseThrow().ref(), command));
             publishWhenAllAgree();
             return StepMessage.Answer.DONE;
         } catch (Refused refused) {
@@ -238,8 +233,7 @@ final class OpenStream extends AbstractBehavior<OpenStream.Message> {
                 && refused.code() == Refused.Code.FAILED_PRECONDITION) {
             feed.failed(refused);
         } else if (answer.failure == null && answer.so) {
-            Effect.Outcome.FundingWanted channel = program.waiting().orElseThrow();
-            tell(channel, program.published());
+            services.tell(program.waiting().orElseThrow().ref(), program.published());
         }
     }
 

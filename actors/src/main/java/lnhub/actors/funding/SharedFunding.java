@@ -23,19 +23,11 @@ import lnhub.protocol.units.Bytes32;
  * One transaction of the wallet that pays for several channels: signed, found acceptable to the mempool, and its coins
  * locked. The wallet knows it by its last channel: once nobody has that any more, its coins are free.
  */
-final class SharedFunding {
+record SharedFunding(ApiServices services, PsbtCalls psbts) {
     private static final int VERSION = 2;
-
-    private final ApiServices services;
-    private final PsbtCalls psbts;
 
     /** @param channels their outputs, in the order in which they were asked for */
     record Made(Bytes32 name, FundedTransaction transaction, List<OutPoint> channels) {
-    }
-
-    SharedFunding(ApiServices services, PsbtCalls psbts) {
-        this.services = services;
-        this.psbts = psbts;
     }
 
     private Wallet wallet() {

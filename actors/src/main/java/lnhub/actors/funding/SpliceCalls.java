@@ -1,7 +1,5 @@
 package lnhub.actors.funding;
 
-import akka.actor.typed.RecipientRef;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.pattern.Patterns;
 import java.time.Duration;
 import java.util.List;
@@ -220,15 +218,14 @@ public final class SpliceCalls {
     }
 
     private CompletionStage<Result> ask(ChannelRef ref, SpliceRequest request, Order order, Errand<?> errand) {
-        RecipientRef<ChannelCommand> channel = services.channels().entities().apply(ref);
-        CompletionStage<Effect.Outcome> outcome = outcome(channel, request, errand, 1);
+        CompletionStage<Effect.Outcome> outcome = outcome(ref, request, errand, 1);
         return outcome.exceptionally(_ -> new Effect.Outcome.Uncertain("")).thenCompose(told -> switch (told) {
-            case Effect.Outcome.FundingPublished(OutPoint candidate) -> state(channel).thenApply(state ->
+            case Effect.Outcome.FundingPublished(OutPoint candidate) -> state(ref).thenApply(state ->
                     receipt(state, candidate).map(SpliceCalls::result).orElseThrow(() -> undecided(order)))
                     .exceptionally(_ -> {
                         throw undecided(order);
                     });
-            case Effect.Outcome.Refused(String why) -> state(channel).thenCompose(state ->
+            case Effect.Outcome.Refused(String why) -> state(ref).thenCompose(state ->
                     wallet.release(ref, request.contribution(), state)).handle((_, _) -> {
                         throw Refusals.precondition(why);
                     });
@@ -237,14 +234,13 @@ public final class SpliceCalls {
     }
 
     /** Core Lightning disconnects when our stfu crosses an update of its own, which a busy channel makes likely. */
-    private CompletionStage<Effect.Outcome> outcome(RecipientRef<ChannelCommand> channel, SpliceRequest request,
-            Errand<?> errand, int attempt) {
+    private CompletionStage<Effect.Outcome> outcome(ChannelRef channel, SpliceRequest request, Errand<?> errand,
+            int attempt) {
         if (errand.isGivenUp()) {
             return CompletableFuture.completedStage(new Effect.Outcome.Refused(Errand.GIVEN_UP));
         }
-        CompletionStage<Effect.Outcome> asked = AskPattern.ask(channel,
-                replyTo -> new ChannelCommand.Ask(new Command.Splice(request), replyTo), SIGNED_WITHIN,
-                services.system().scheduler());
+        CompletionStage<Effect.Outcome> asked = services.ask(channel,
+                replyTo -> new ChannelCommand.Ask(new Command.Splice(request), replyTo), SIGNED_WITHIN);
         return asked.thenCompose(told -> {
             boolean again = attempt < ATTEMPTS && told instanceof Effect.Outcome.Refused(String why)
                     && (why.equals(SpliceRequest.INTERRUPTED)
@@ -254,8 +250,8 @@ public final class SpliceCalls {
         });
     }
 
-    private CompletionStage<ChannelState> state(RecipientRef<ChannelCommand> channel) {
-        return AskPattern.ask(channel, ChannelCommand.Query::new, ANSWER_WITHIN, services.system().scheduler())
+    private CompletionStage<ChannelState> state(ChannelRef channel) {
+        return services.ask(channel, ChannelCommand.Query::new, ANSWER_WITHIN)
                 .thenApply(ChannelCommand.Snapshot::state);
     }
 

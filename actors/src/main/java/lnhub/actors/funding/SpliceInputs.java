@@ -24,17 +24,9 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 
 /** The wallet's part in a splice-in: which UTXOs pay, and the transactions that have them, which the peer must see. */
-final class SpliceInputs {
+record SpliceInputs(ApiServices services, PsbtCalls psbts) {
     /** The request travels between processes in one message. */
     private static final int MAX_PREV_TX_BYTES = 200_000;
-
-    private final ApiServices services;
-    private final PsbtCalls psbts;
-
-    SpliceInputs(ApiServices services, PsbtCalls psbts) {
-        this.services = services;
-        this.psbts = psbts;
-    }
 
     /**
      * The UTXOs are chosen as for a transaction that pays a P2WSH this amount and the fee of the funding input. They

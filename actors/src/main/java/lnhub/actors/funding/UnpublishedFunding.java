@@ -25,13 +25,7 @@ import lnhub.protocol.units.Bytes32;
  * Whether a channel that waits for a transaction of somebody else's may be given up: when that was published all the
  * same, nobody could get back what it pays to the channel.
  */
-public final class UnpublishedFunding {
-    private final ApiServices services;
-
-    public UnpublishedFunding(ApiServices services) {
-        this.services = services;
-    }
-
+public record UnpublishedFunding(ApiServices services) {
     /**
      * Which transactions pay to a channel that we began and that nobody could close: its peer has not signed, or it was
      * given up. One that is not shown any more is in the directory until its end is written, so that is read first.

@@ -4,9 +4,11 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import lnhub.actors.BriefFailure;
 import lnhub.actors.api.Refused;
 import lnhub.actors.invoice.InvoiceAnswer;
 import lnhub.actors.invoice.InvoiceStatus;
@@ -14,8 +16,11 @@ import lnhub.actors.invoice.InvoiceView;
 import lnhub.actors.invoice.Invoices;
 import lnhub.actors.invoice.ListedInvoice;
 import lnhub.actors.invoice.NewInvoice;
+import lnhub.actors.news.Feed;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.units.Bytes32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The node's invoices with their numbers in the ledger. Refusals use lnd's words, by which its clients know what to do.
@@ -23,6 +28,23 @@ import lnhub.protocol.units.Bytes32;
  * @param blockHeight that the chain may have reached
  */
 public record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Clock clock, IntSupplier blockHeight) {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeInvoices.class);
+    private static final long LIST_AGAIN_SECONDS = 5;
+
+    /** Tells subscribers of an invoice with its numbers in the ledger, which it is in by then. */
+    public static void publish(InvoiceView invoice, LedgerList<InvoiceView> list, Feed<ListedInvoice> feed) {
+        if (feed.isWanted()) {
+            list.find(invoice).whenComplete((listed, failure) -> {
+                if (failure == null) {
+                    feed.tell(new ListedInvoice(listed.view(), listed.number(), listed.success()));
+                } else {
+                    LOG.warn("an invoice is in no list yet, and is told of later: {}", new BriefFailure(failure));
+                    CompletableFuture.delayedExecutor(LIST_AGAIN_SECONDS, TimeUnit.SECONDS)
+                            .execute(() -> publish(invoice, list, feed));
+                }
+            });
+        }
+    }
 
     /**
      * Refuses with ALREADY_EXISTS when an invoice has this payment hash.

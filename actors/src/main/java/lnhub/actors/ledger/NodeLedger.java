@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import lnhub.actors.Questions;
+import lnhub.actors.Stages;
 import lnhub.actors.books.PaymentBookings;
 import lnhub.actors.invoice.InvoiceAnswer;
 import lnhub.actors.invoice.InvoiceStatus;
@@ -124,8 +125,7 @@ public record NodeLedger(LedgerList<PaymentView> paid, LedgerList<InvoiceView> i
                 turns.add(all.getLast());
             }
         }
-        return CompletableFuture.allOf(turns.toArray(CompletableFuture[]::new))
-                .thenApply(done -> all.stream().map(CompletableFuture::join).toList());
+        return Stages.all(all.stream());
     }
 
     private static List<ListedInvoice> asOf(List<Listed<InvoiceView>> page, long nowMs) {

@@ -124,6 +124,7 @@ import lnhub.actors.peer.discovery.PeerBootstrap;
 import lnhub.actors.peer.discovery.PermanentPeers;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
+import lnhub.actors.services.NodeFeeds;
 import lnhub.actors.services.OwnAnnouncement;
 import lnhub.actors.storage.PeerBackupSeal;
 import lnhub.actors.storage.PeerStorageService;
@@ -198,6 +199,7 @@ public final class NodeActors {
     private final AllMembers members;
     private final ChannelSeal seal;
     private final NodeFeeds feeds;
+    private final Feed<PaymentView> paymentChanges;
     private final Acceptors acceptors;
     private final SecretSource secrets;
     private final ActorRef<GossipCommand> gossip;
@@ -257,6 +259,7 @@ public final class NodeActors {
         this.seal = new ChannelSeal(codec, seed.secret("backups of channels on " + settings.chainHash()));
         this.feeds = NodeFeeds.start(system, codec, outside.view(), directory, closingListeners,
                 tables.program().isThere());
+        this.paymentChanges = Feed.shared(system, "payments", PaymentView.class, codec);
         directory.onPolicy(ref -> entities.channel(ref).tell(new ChannelCommand.PolicyChanged()));
         this.announcement = new OwnAnnouncement(settings.announcement(), feeds.announcements());
         this.gossip = system.systemActorOf(GossipActor.create(gossipServices(codec)), "gossip", GossipMailbox.PROPS);
@@ -269,7 +272,7 @@ public final class NodeActors {
         this.invoices = Invoices.start(system, issuer,
                 this::tell, settings.clock(), new PartlyCollectedInvoices(ledger.invoiced(),
                         new PaymentBookings(outside.database(), codec), tables.blocking()),
-                view -> feeds.tell(view, ledger.invoiced()),
+                view -> NodeInvoices.publish(view, ledger.invoiced(), feeds.invoices()),
                 () -> AkkaKryoSerializer.registry(system).clusterVersion().allows(Capability.INVOICE_RECEIPTS));
         this.missionControl = MissionControl.open(outside.database(), system.dispatchers().lookup(ASKING),
                 settings.clock());
@@ -357,7 +360,7 @@ public final class NodeActors {
 
     private void paymentChanged(PaymentView payment) {
         missionControl.learn(payment);
-        feeds.payments().tell(payment);
+        paymentChanges.tell(payment);
     }
 
     /** What this node offers in init and node_announcement. */
@@ -444,8 +447,7 @@ public final class NodeActors {
                         settings.forwardLimits(), new OwnUpdates(directory, graph, nodeSigner)::find,
                         awakening::isOver).unless(outside.chain()::forbidsClaims), directory.forwards()),
                         () -> settings.interceptorRequired() || feeds.held().isWanted(),
-                        () -> settings.interceptorRequired()
-                                || feeds.held().wasWantedWithin(HoldingRelay.BACK_WITHIN)),
+                        () -> settings.interceptorRequired() || feeds.expectsInterceptor()),
                         new HubPayees(invoices, offerInvoices, payments, outside.view(), directory), directory,
                         localEntities, gossip, feeds.held()::tell),
                 new ChannelServices.Tables(ChannelLogs.forwards(system, outside.database(), this::tell),
@@ -518,9 +520,7 @@ public final class NodeActors {
                 new ApiServices.Channels(directory, members, closingListeners, entities::channel, entities::peer,
                         this::signer, awakening::isOver, acceptors, savedSplices),
                 new ApiServices.ChainAccess(outside.chain(), outside.view(), outside.wallet()),
-                new ApiServices.Network(graph::graph, graph::isSynced, graph.fundings(), graph::peerUpdate,
-                        shortChannelId -> graph.ownUpdate(shortChannelId, nodeId), announcement),
-                feeds.forApi(settings.interceptorRequired()), seal, keptBackup, nodeSigner, stop);
+                graph, announcement, feeds, settings.interceptorRequired(), seal, keptBackup, nodeSigner, stop);
     }
 
     public NodeLedger ledger() {
@@ -532,7 +532,7 @@ public final class NodeActors {
     }
 
     public NodePayments nodePayments() {
-        return new NodePayments(payments, secrets, ledger.paid(), feeds.payments());
+        return new NodePayments(payments, secrets, ledger.paid(), paymentChanges);
     }
 
     public PathEntrances entrances() {

@@ -11,15 +11,9 @@ import lnhub.routing.graph.Graph;
 import lnhub.routing.graph.Node;
 
 /** What the peers of our channels call themselves, as far as gossip has told. */
-public final class AliasQueries {
-    private final ApiServices services;
-
-    public AliasQueries(ApiServices services) {
-        this.services = services;
-    }
-
+public record AliasQueries(ApiServices services) {
     public Map<ShortChannelId, String> peerAliases(Set<ShortChannelId> channels) {
-        Graph graph = services.network().graph().get();
+        Graph graph = services.graph();
         Map<ShortChannelId, String> aliases = new HashMap<>();
         for (ShortChannelId channel : channels) {
             services.channels().all().get(channel).map(NodeChannel::peer)

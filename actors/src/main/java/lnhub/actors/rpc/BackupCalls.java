@@ -1,7 +1,5 @@
 package lnhub.actors.rpc;
 
-import akka.actor.typed.RecipientRef;
-import akka.actor.typed.javadsl.AskPattern;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +26,6 @@ import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.AwakeChannels;
 import lnhub.actors.services.Refusals;
-import lnhub.persistence.kryo.AkkaKryoSerializer;
 import lnhub.persistence.kryo.Capability;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.ChannelState;
@@ -135,9 +132,8 @@ public final class BackupCalls implements ChannelBackups {
 
     /** One that does not answer must not keep all others from being saved. */
     private CompletableFuture<PeerCommand.Located> locate(PublicKey peer) {
-        return AskPattern.ask(services.channels().peers().apply(peer), PeerCommand.Locate::new, PEER_WITHIN,
-                services.system().scheduler()).exceptionally(silent -> new PeerCommand.Located(List.of()))
-                .toCompletableFuture();
+        return services.ask(peer, PeerCommand.Locate::new, PEER_WITHIN)
+                .exceptionally(silent -> new PeerCommand.Located(List.of())).toCompletableFuture();
     }
 
     private static CompletionStage<Void> all(Collection<? extends CompletableFuture<?>> answers) {
@@ -212,8 +208,7 @@ public final class BackupCalls implements ChannelBackups {
             if (lost.isEmpty() && channels.stream().noneMatch(channel -> isLost(before.get(channel.ref())))) {
                 requireNoneInUse(channels, before);
             }
-            lost.forEach(channel -> services.channels().entities().apply(channel.ref())
-                    .tell(new ChannelCommand.Tell(channel.restore())));
+            lost.forEach(channel -> services.tell(channel.ref(), channel.restore()));
             // Each answers after it has taken the backup: what was told first is done first.
             return states(lost).thenCompose(after -> {
                 List<CompletableFuture<Void>> recalled = channels.stream()
@@ -239,11 +234,10 @@ public final class BackupCalls implements ChannelBackups {
 
     /** The peers know us, and may never dial: where they are is told again with each restoration. */
     private CompletableFuture<Void> recall(SavedChannel channel) {
-        RecipientRef<PeerCommand> peer = services.channels().peers().apply(channel.params().remoteNodeId());
-        peer.tell(new PeerCommand.Recall(channel.addresses()));
-        CompletionStage<PeerCommand.Located> known = AskPattern.ask(peer, PeerCommand.Locate::new, ANSWER_WITHIN,
-                services.system().scheduler());
-        return known.thenAccept(now -> requireHeard(now.hasTaken(channel.addresses()))).toCompletableFuture();
+        PublicKey peer = channel.params().remoteNodeId();
+        services.channels().peers().apply(peer).tell(new PeerCommand.Recall(channel.addresses()));
+        return services.ask(peer, PeerCommand.Locate::new, ANSWER_WITHIN)
+                .thenAccept(now -> requireHeard(now.hasTaken(channel.addresses()))).toCompletableFuture();
     }
 
     /** A shard that moves drops what waits for it, and only the operator can say it again. */
@@ -258,8 +252,7 @@ public final class BackupCalls implements ChannelBackups {
     }
 
     private boolean replaces(SavedChannel backup, ChannelState state) {
-        return !LaterBackup.news(state, backup.restore()).isEmpty()
-                && AkkaKryoSerializer.registry(services.system()).clusterVersion().allows(Capability.LATER_BACKUPS);
+        return !LaterBackup.news(state, backup.restore()).isEmpty() && services.allows(Capability.LATER_BACKUPS);
     }
 
     private static boolean isLost(ChannelState state) {
@@ -281,8 +274,7 @@ public final class BackupCalls implements ChannelBackups {
     private CompletionStage<Map<ChannelRef, ChannelState>> states(List<SavedChannel> channels) {
         Map<ChannelRef, CompletableFuture<ChannelCommand.Snapshot>> asked = new LinkedHashMap<>();
         channels.forEach(channel -> asked.computeIfAbsent(channel.ref(), ref ->
-                AskPattern.ask(services.channels().entities().apply(ref), ChannelCommand.Query::new, ANSWER_WITHIN,
-                        services.system().scheduler()).toCompletableFuture()));
+                services.ask(ref, ChannelCommand.Query::new, ANSWER_WITHIN).toCompletableFuture()));
         return all(asked.values()).thenApply(done -> asked.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, answer -> answer.getValue().join().state())));
     }

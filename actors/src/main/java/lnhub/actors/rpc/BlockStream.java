@@ -11,6 +11,7 @@ import lnhub.actors.api.Updates;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
+import lnhub.actors.services.UpdateStream;
 import lnhub.protocol.units.Bytes32;
 
 /** The blocks as they come, after those that the listener has missed. */
@@ -21,16 +22,14 @@ final class BlockStream {
     private static final int REPEATED = 6;
 
     private final ApiServices services;
-    private final Updates<Tip> updates;
+    private final UpdateStream<Tip> updates;
     /** What came while the missed ones were looked up; empty once those were told. */
     private Optional<List<Tip>> early = Optional.of(new ArrayList<>());
     private Optional<Tip> last = Optional.empty();
-    private Runnable unlisten = () -> { };
-    private boolean over;
 
     private BlockStream(ApiServices services, Updates<Tip> updates) {
         this.services = services;
-        this.updates = updates;
+        this.updates = new UpdateStream<>(updates);
     }
 
     static Subscription start(ApiServices services, Optional<Tip> known, Updates<Tip> updates) {
@@ -38,21 +37,17 @@ final class BlockStream {
         Tip tip = services.chain().view().tip();
         known.ifPresent(block -> Refusals.check(tip.height() - block.height() <= MOST_MISSED, "block " + block.height()
                 + " is more than " + MOST_MISSED + " blocks ago: leave height and hash out to begin with the best"));
-        stream.listen();
+        stream.updates.listen(services.news().blocks(), stream::next);
         CompletionStage<List<Tip>> missed = known.map(block -> stream.after(block, tip))
                 .orElseGet(() -> CompletableFuture.completedFuture(List.of(tip)));
         missed.whenComplete((blocks, failure) -> {
             if (failure == null) {
                 stream.begin(blocks);
             } else {
-                stream.failed(Refusals.ofWallet(StageFailure.cause(failure)));
+                stream.updates.failed(Refusals.ofWallet(StageFailure.cause(failure)));
             }
         });
-        return stream::end;
-    }
-
-    private synchronized void listen() {
-        unlisten = services.news().blocks().listen(this::next);
+        return stream.updates;
     }
 
     private CompletionStage<List<Tip>> after(Tip known, Tip tip) {
@@ -88,7 +83,7 @@ final class BlockStream {
     }
 
     private synchronized void next(Tip block) {
-        if (over || last.equals(Optional.of(block))) {
+        if (last.equals(Optional.of(block))) {
             return;
         }
         if (early.isPresent()) {
@@ -97,17 +92,5 @@ final class BlockStream {
         }
         last = Optional.of(block);
         updates.next(block);
-    }
-
-    private synchronized void failed(Throwable cause) {
-        if (!over) {
-            end();
-            updates.failed(cause);
-        }
-    }
-
-    private synchronized void end() {
-        over = true;
-        unlisten.run();
     }
 }

@@ -67,7 +67,7 @@ public final class ChainNotifier {
     /** @return those that have not counted this change already */
     private synchronized List<ChainWatch> reached(int now) {
         height = now;
-        watches.removeIf(ChainWatch::isOver);
+        watches.removeIf(watch -> watch.stream().hasEnded());
         return List.copyOf(watches);
     }
 
@@ -146,18 +146,18 @@ public final class ChainNotifier {
                 : services.chain().blocks().unspentOutput(output.get()).thenApply(Optional::isPresent);
         isUnspent.whenComplete((unspent, failure) -> {
             if (failure != null) {
-                watch.failed(Refusals.ofWallet(StageFailure.cause(failure)));
+                watch.stream().failed(Refusals.ofWallet(StageFailure.cause(failure)));
             } else if (unspent || from > upTo) {
                 watch.caughtUp();
             } else if (upTo - from >= MOST_MISSED) {
-                watch.failed(Refusals.invalid("height_hint must be at least " + (upTo - MOST_MISSED + 1) + ", got "
-                        + from + ": this node looks no further back"));
+                watch.stream().failed(Refusals.invalid("height_hint must be at least " + (upTo - MOST_MISSED + 1)
+                        + ", got " + from + ": this node looks no further back"));
             } else {
                 missed.read(new MissedBlocks.Missing(watch, from, upTo));
             }
         });
         return () -> {
-            watch.end();
+            watch.stream().cancel();
             watches.remove(watch);
             missed.forget(watch);
         };

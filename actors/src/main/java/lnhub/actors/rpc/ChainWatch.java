@@ -9,6 +9,7 @@ import java.util.function.Function;
 import lnhub.actors.api.Updates;
 import lnhub.actors.chain.Block;
 import lnhub.actors.rpc.ChainNotifier.Place;
+import lnhub.actors.services.UpdateStream;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes32;
 
@@ -16,12 +17,10 @@ import lnhub.protocol.units.Bytes32;
 final class ChainWatch {
     private final Function<ChainTransaction, OptionalInt> wanted;
     private final int confirmations;
-    private final Updates<Optional<Place>> updates;
+    private final UpdateStream<Optional<Place>> updates;
     private int height;
     private Optional<Place> place = Optional.empty();
     private boolean told;
-    /** Asked without the lock, by who holds another one. */
-    private volatile boolean over;
     /** Blocks that were abandoned while missed ones are read: one of these may still be on its way. */
     private Optional<Set<Bytes32>> abandoned = Optional.of(new HashSet<>());
 
@@ -29,7 +28,7 @@ final class ChainWatch {
     ChainWatch(Function<ChainTransaction, OptionalInt> wanted, int confirmations, Updates<Optional<Place>> updates) {
         this.wanted = wanted;
         this.confirmations = confirmations;
-        this.updates = updates;
+        this.updates = new UpdateStream<>(updates);
     }
 
     /** @param tip height of the last block that is not told here */
@@ -48,7 +47,7 @@ final class ChainWatch {
         abandoned.ifPresent(blocks -> blocks.add(block.hash()));
         if (place.filter(known -> known.blockHash().equals(block.hash())).isPresent()) {
             place = Optional.empty();
-            if (told && !over) {
+            if (told) {
                 updates.next(Optional.empty());
             }
             told = false;
@@ -64,7 +63,7 @@ final class ChainWatch {
 
     /** Whether another block could matter that it has missed. */
     synchronized boolean isLooking() {
-        return !over && place.isEmpty();
+        return !updates.hasEnded() && place.isEmpty();
     }
 
     /** No missed block comes any more. */
@@ -84,28 +83,16 @@ final class ChainWatch {
 
     private void tell() {
         int depth = place.map(known -> height - known.height() + 1).orElse(0);
-        if (!over && !told && depth >= confirmations) {
+        if (!told && depth >= confirmations) {
             told = true;
             updates.next(place);
         }
-        if (!over && told && depth >= ChainNotifier.FINAL_DEPTH) {
-            over = true;
+        if (told && depth >= ChainNotifier.FINAL_DEPTH) {
             updates.completed();
         }
     }
 
-    synchronized void failed(Throwable cause) {
-        if (!over) {
-            over = true;
-            updates.failed(cause);
-        }
-    }
-
-    synchronized void end() {
-        over = true;
-    }
-
-    boolean isOver() {
-        return over;
+    UpdateStream<Optional<Place>> stream() {
+        return updates;
     }
 }

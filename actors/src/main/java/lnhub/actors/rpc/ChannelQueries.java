@@ -1,6 +1,5 @@
 package lnhub.actors.rpc;
 
-import akka.actor.typed.javadsl.AskPattern;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import lnhub.actors.Stages;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.directory.CloseKind;
@@ -45,23 +45,15 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
 /** The node's channels: open and pending ones from the states that their processes show, closed ones from a table. */
-public final class ChannelQueries {
+public record ChannelQueries(ApiServices services) {
     /** One answer holds them all: 100,000 are some tens of megabytes. */
     private static final int MAX_CLOSED = 100_000;
     /** Peers without a channel can abort this many openings every day. */
     private static final int MAX_NEVER_FUNDED = 1_000;
     private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(3);
 
-    private final ApiServices services;
-    private final ClaimQueries claims;
-
     /** Both lists as of one moment. */
     public record LiveChannels(List<ChannelView> open, List<PendingChannel> pending) {
-    }
-
-    public ChannelQueries(ApiServices services) {
-        this.services = services;
-        this.claims = new ClaimQueries(services);
     }
 
     public int blockHeight() {
@@ -115,10 +107,11 @@ public final class ChannelQueries {
     }
 
     private CompletionStage<List<PendingChannel>> pending(List<ShownChannel> shown) {
-        return written(shown).thenCompose(this::withoutImpostors).thenCompose(all -> {
+        return Stages.all(shown.stream().map(this::written)).thenCompose(this::withoutImpostors).thenCompose(all -> {
             List<Live> live = all.stream().map(ShownChannel::state).filter(Live.class::isInstance)
                     .map(Live.class::cast).filter(state -> stage(state).isPresent()).toList();
-            return claims.mempool(live.stream().filter(state -> !(state instanceof AwaitingReady)).toList())
+            return new ClaimQueries(services)
+                    .mempool(live.stream().filter(state -> !(state instanceof AwaitingReady)).toList())
                     .thenApplyAsync(mempool -> live.stream().map(state -> pending(state, mempool)).toList());
         });
     }
@@ -138,7 +131,7 @@ public final class ChannelQueries {
         // Peers can have a thousand channels that they never fund, and commitments take time to build.
         boolean waits = stage == Stage.WAITING_CLOSE && awaitedFromPeer(state).isEmpty();
         return new PendingChannel(stage, state, balances, funds, mempool.close(state),
-                state instanceof OnChain ended ? claims.of(ended, mempool) : List.of(),
+                state instanceof OnChain ended ? new ClaimQueries(services).of(ended, mempool) : List.of(),
                 waits ? CurrentCommitments.of(state, keys) : Optional.empty());
     }
 
@@ -156,21 +149,12 @@ public final class ChannelQueries {
         };
     }
 
-    private CompletionStage<List<ShownChannel>> written(List<ShownChannel> all) {
-        List<CompletableFuture<ShownChannel>> each = all.stream().map(this::written).toList();
-        return CompletableFuture.allOf(each.toArray(CompletableFuture<?>[]::new))
-                .thenApply(done -> each.stream().map(CompletableFuture::join).toList());
-    }
-
     /** One that is recording the peer's signature publishes its funding next, whoever has given it up meanwhile. */
-    private CompletableFuture<ShownChannel> written(ShownChannel seen) {
+    private CompletionStage<ShownChannel> written(ShownChannel seen) {
         if (!(seen.state() instanceof AwaitingSignature asked) || asked.funded().fundingTx().isEmpty()) {
             return CompletableFuture.completedFuture(seen);
         }
-        CompletionStage<ChannelCommand.Snapshot> answer = AskPattern.ask(
-                services.channels().entities().apply(seen.ref()), ChannelCommand.Query::new, WRITTEN_WITHIN,
-                services.system().scheduler());
-        return answer.handle((now, silence) -> {
+        return services.ask(seen.ref(), ChannelCommand.Query::new, WRITTEN_WITHIN).handle((now, silence) -> {
             if (silence != null) {
                 throw Refusals.unavailable("a channel that is being opened does not answer: ask again in a moment");
             }
@@ -181,7 +165,7 @@ public final class ChannelQueries {
             }
             return new ShownChannel(seen.ref(), now.state(), seen.connected(), seen.revision(), seen.seenForNanos(),
                     seen.connectedForNanos());
-        }).toCompletableFuture();
+        });
     }
 
     /**

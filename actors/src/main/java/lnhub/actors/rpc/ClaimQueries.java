@@ -23,17 +23,11 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 
 /** The claims of closing channels, for the API and the metrics alike. */
-final class ClaimQueries {
+record ClaimQueries(ApiServices services) {
     private static final long ANSWER_WITHIN_SECONDS = 2;
-
-    private final ApiServices services;
 
     private record Now(int blockHeight, int followedSince, Context.Feerates feerates, ChannelPublicKeys keys,
             Optional<Bytes> walletScript, int cltvExpiryDelta) implements ClaimContext {
-    }
-
-    ClaimQueries(ApiServices services) {
-        this.services = services;
     }
 
     /**

@@ -1,12 +1,8 @@
 package lnhub.actors.rpc;
 
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.Props;
-import akka.actor.typed.RecipientRef;
-import akka.actor.typed.javadsl.AskPattern;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.directory.ShownChannel;
@@ -24,20 +20,12 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.ChannelRef;
 
 /** Closes and abandons channels. */
-public final class CloseCalls {
+public record CloseCalls(ApiServices services) {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
 
-    private final AtomicLong streams = new AtomicLong();
-    private final ApiServices services;
-
-    public CloseCalls(ApiServices services) {
-        this.services = services;
-    }
-
     public Subscription close(CloseChannel request, Updates<CloseUpdate> updates) {
-        ActorRef<CloseStream.Message> stream = services.system().systemActorOf(
-                CloseStream.create(services, request, updates), "close-stream-" + streams.incrementAndGet(),
-                Props.empty());
+        ActorRef<CloseStream.Message> stream =
+                services.spawn("close-stream", CloseStream.create(services, request, updates));
         return () -> stream.tell(new CloseStream.Cancel());
     }
 
@@ -60,8 +48,7 @@ public final class CloseCalls {
     }
 
     private CompletionStage<ChannelCommand.Snapshot> tell(ChannelRef ref, Command command) {
-        RecipientRef<ChannelCommand> channel = services.channels().entities().apply(ref);
-        channel.tell(new ChannelCommand.Tell(command));
-        return AskPattern.ask(channel, ChannelCommand.Query::new, ANSWER_WITHIN, services.system().scheduler());
+        services.tell(ref, command);
+        return services.ask(ref, ChannelCommand.Query::new, ANSWER_WITHIN);
     }
 }

@@ -51,7 +51,7 @@ public final class GraphChanges {
     }
 
     synchronized Runnable listen(Consumer<Batch> listener) {
-        told = told.or(() -> Optional.of(services.network().graph().get()));
+        told = told.or(() -> Optional.of(services.graph()));
         return feed.listen(listener);
     }
 
@@ -60,7 +60,7 @@ public final class GraphChanges {
             told = Optional.empty();
             return;
         }
-        Graph now = services.network().graph().get();
+        Graph now = services.graph();
         told.filter(before -> before != now).ifPresent(before -> compare(before, now));
         told = Optional.of(now);
     }

@@ -52,7 +52,7 @@ public final class GraphQueries {
 
     /** Gives a snapshot of the whole graph to the reader, on a thread that may be busy for seconds. */
     public <T> CompletionStage<T> read(Function<Graph, T> reader) {
-        return services.tables().ask(() -> reader.apply(services.network().graph().get()));
+        return services.tables().ask(() -> reader.apply(services.graph()));
     }
 
     /** The features that we announce. */
@@ -61,7 +61,7 @@ public final class GraphQueries {
     }
 
     public NodeEntry node(PublicKey nodeId) {
-        Graph graph = services.network().graph().get();
+        Graph graph = services.graph();
         Optional<Node> node = graph.node(nodeId);
         boolean isSelf = nodeId.equals(services.facts().nodeId());
         if (node.isEmpty() && !isSelf) {
@@ -71,32 +71,31 @@ public final class GraphQueries {
         Collection<NodeChannel> ours = isSelf ? services.channels().all().all()
                 : services.channels().all().with(nodeId);
         return new NodeEntry(announcement, isSelf && announcement.isEmpty() ? Optional.of(self()) : Optional.empty(),
-                node.stream().flatMap(known -> known.channels().stream()).flatMap(id -> graph.channel(id).stream())
-                        .toList(),
+                RouteQueries.channels(graph, nodeId).toList(),
                 ours.stream().filter(channel -> graph.channel(channel.shortChannelId()).isEmpty()).toList());
     }
 
     private AnnouncementFields self() {
-        AnnouncementFields self = services.network().announcement().now();
+        AnnouncementFields self = services.announcement().now();
         return new AnnouncementFields(self.alias(), self.rgbColor(), !self.addresses().isEmpty() ? self.addresses()
                 : services.facts().uris().stream().map(uri -> uri.substring(uri.indexOf('@') + 1)).toList());
     }
 
     public Optional<Edge> channel(ShortChannelId id) {
-        return services.network().graph().get().channel(id).map(this::edge)
+        return services.graph().channel(id).map(this::edge)
                 .or(() -> services.channels().all().get(id).map(this::edge));
     }
 
     public Optional<Edge> channel(OutPoint funding) {
         return services.channels().all().all().stream().filter(channel -> channel.isAt(funding))
-                .map(NodeChannel::shortChannelId).findFirst().or(() -> services.network().fundings().channel(funding))
+                .map(NodeChannel::shortChannelId).findFirst().or(() -> services.gossip().fundings().channel(funding))
                 .flatMap(this::channel);
     }
 
     public Edge edge(Channel channel) {
         ShortChannelId id = channel.shortChannelId();
         Optional<OutPoint> funding = services.channels().all().get(id).map(ours -> ours.funding().outPoint())
-                .or(() -> services.network().fundings().funding(id));
+                .or(() -> services.gossip().fundings().funding(id));
         return new Edge(id, funding, channel.capacitySat(), List.of(channel.nodeId(0), channel.nodeId(1)),
                 List.of(channel.direction(0).map(Direction::update), channel.direction(1).map(Direction::update)));
     }
@@ -104,8 +103,7 @@ public final class GraphQueries {
     private Edge edge(NodeChannel channel) {
         ShortChannelId id = channel.shortChannelId();
         List<PublicKey> nodes = List.of(services.facts().nodeId(), channel.peer());
-        List<Optional<ChannelUpdate>> updates =
-                List.of(services.network().ownUpdates().apply(id), services.network().peerUpdates().apply(id));
+        List<Optional<ChannelUpdate>> updates = List.of(services.ownUpdate(id), services.gossip().peerUpdate(id));
         boolean sorted = nodes.getFirst().compareTo(nodes.getLast()) < 0;
         return new Edge(id, Optional.of(channel.funding().outPoint()), channel.funding().capacitySat(),
                 sorted ? nodes : nodes.reversed(), sorted ? updates : updates.reversed());

@@ -19,7 +19,7 @@ import lnhub.protocol.units.ShortChannelId;
  * Puts together what two channels tell of an HTLC that is forwarded. Whatever is told comes on one thread, to each
  * listener in turn; so all share what is remembered.
  */
-final class HtlcEvents implements Source<HtlcEvent> {
+final class HtlcEvents {
     /** As many as a busy node has on their way. */
     private static final int MOST = 20_000;
 
@@ -39,8 +39,7 @@ final class HtlcEvents implements Source<HtlcEvent> {
         this.news = news;
     }
 
-    @Override
-    public Runnable listen(Consumer<HtlcEvent> listener) {
+    Runnable listen(Consumer<HtlcEvent> listener) {
         return news.listen(told -> {
             switch (told) {
                 case HtlcNews.Admitted next -> admitted.put(next.place(), next.incoming());

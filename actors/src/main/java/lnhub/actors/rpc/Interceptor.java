@@ -18,7 +18,6 @@ import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
-import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
 import lnhub.protocol.channel.Command;
@@ -94,7 +93,7 @@ public final class Interceptor implements Subscription {
         this.services = services;
         this.updates = updates;
         this.left = left;
-        this.last = new LastPreimages(services.system(), services.tables(), this::tell);
+        this.last = new LastPreimages(services);
     }
 
     /** @param left told when the program has ended its stream itself */
@@ -105,7 +104,7 @@ public final class Interceptor implements Subscription {
     }
 
     private synchronized void listen() {
-        unlisten = services.news().plugins().held().listen(this::ask);
+        unlisten = services.news().held().listen(this::ask);
     }
 
     boolean isConnected() {
@@ -120,7 +119,7 @@ public final class Interceptor implements Subscription {
         Optional<Bytes32> preimage = preimage(new HtlcKey(forward.incoming(), forward.place().htlcId()))
                 .filter(known -> Hashes.sha256(known.unsafeArray()).equals(forward.paymentHash()));
         if (preimage.isPresent()) {
-            tell(forward.place().incoming(), new Command.EndHeld(forward.place().htlcId(),
+            services.tell(forward.place().incoming(), new Command.EndHeld(forward.place().htlcId(),
                     new Settlement.Fulfilled(preimage.get())));
             return;
         }
@@ -149,7 +148,7 @@ public final class Interceptor implements Subscription {
             return Heard.KNOWN;
         }
         if (answered.get(place) instanceof Answer given && given.digest().equals(digest(forward))) {
-            tell(forward.place().incoming(), given.command());
+            services.tell(forward.place().incoming(), given.command());
             return Heard.KNOWN;
         }
         Optional<PublicKey> peer = services.channels().all().get(forward.place().incoming()).map(NodeChannel::peer);
@@ -220,8 +219,8 @@ public final class Interceptor implements Subscription {
                 // It was asked over a stream before this one. A channel that is not known here will ask again.
                 Optional<ChannelRef> known = named(place.channel());
                 last.given(place, known, preimage);
-                known.ifPresent(channel ->
-                        tell(channel, new Command.EndHeld(place.htlcId(), new Settlement.Fulfilled(preimage))));
+                known.ifPresent(channel -> services.tell(channel,
+                        new Command.EndHeld(place.htlcId(), new Settlement.Fulfilled(preimage))));
                 return;
             }
             last.given(place, Optional.of(question.channel()), preimage);
@@ -263,23 +262,19 @@ public final class Interceptor implements Subscription {
             if (answered.size() > MOST) {
                 answered.pollFirstEntry();
             }
-            tell(question.channel(), command);
+            services.tell(question.channel(), command);
         } else if (!answered.containsKey(place)) {
             throw Refusals.notFound("forward does not exist");
         }
-    }
-
-    private void tell(ChannelRef channel, Command command) {
-        services.channels().entities().apply(channel).tell(new ChannelCommand.Tell(command));
     }
 
     /** The client has ended its stream itself: what is held goes on at once, unless an interceptor is required. */
     public void leave() {
         Map<HtlcKey, Question> waited = stop();
         left.run();
-        if (!services.news().plugins().required()) {
+        if (!services.interceptorRequired()) {
             waited.forEach((place, question) ->
-                    tell(question.channel(), new Command.ResumeHeld(place.htlcId(), 0)));
+                    services.tell(question.channel(), new Command.ResumeHeld(place.htlcId(), 0)));
         }
     }
 

@@ -37,20 +37,10 @@ import org.bitcoinj.base.LegacyAddress;
 import org.bitcoinj.base.SegwitAddress;
 
 /** Makes and follows the node's invoices, and reads those of others. */
-public final class InvoiceCalls {
+public record InvoiceCalls(ApiServices services, NodeInvoices invoices, NodeLedger ledger) {
     private static final int MAX_TEXT = 7_089;
     private static final int MIN_FINAL_DELTA = 18;
     private static final int MAX_FINAL_DELTA = 2_016;
-
-    private final ApiServices services;
-    private final NodeInvoices invoices;
-    private final NodeLedger ledger;
-
-    public InvoiceCalls(ApiServices services, NodeInvoices invoices, NodeLedger ledger) {
-        this.services = services;
-        this.invoices = invoices;
-        this.ledger = ledger;
-    }
 
     /**
      * @param holdHash     the payment hash of a hold invoice
@@ -106,7 +96,7 @@ public final class InvoiceCalls {
     }
 
     private Stream<RoutingHint> hint(NodeChannel channel) {
-        Optional<ChannelUpdate> update = services.network().peerUpdates().apply(channel.shortChannelId());
+        Optional<ChannelUpdate> update = services.gossip().peerUpdate(channel.shortChannelId());
         return update.stream().map(peer -> new RoutingHint(List.of(new RoutingHint.Hop(channel.peer(),
                 channel.remoteAlias().orElse(channel.shortChannelId()), peer.feeBaseMsat(),
                 peer.feeProportionalMillionths(), peer.cltvExpiryDelta()))));
@@ -124,7 +114,7 @@ public final class InvoiceCalls {
 
     /** The invoice as it is, or once it exists, then each change of its status; the end when that is final. */
     public Subscription subscribe(Bytes32 paymentHash, Updates<ListedInvoice> updates) {
-        return InvoiceStream.start(services, invoices::lookup, paymentHash, updates);
+        return new InvoiceStream(services, invoices::lookup, paymentHash, updates).start();
     }
 
     // --- others' ---

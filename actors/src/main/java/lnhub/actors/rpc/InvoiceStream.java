@@ -11,6 +11,7 @@ import lnhub.actors.api.Updates;
 import lnhub.actors.invoice.InvoiceStatus;
 import lnhub.actors.invoice.ListedInvoice;
 import lnhub.actors.services.ApiServices;
+import lnhub.actors.services.UpdateStream;
 import lnhub.protocol.units.Bytes32;
 
 /** Follows one invoice. What the news of it have lost on their way is found by asking now and then. */
@@ -20,37 +21,29 @@ final class InvoiceStream {
     private final ApiServices services;
     private final Function<Bytes32, CompletionStage<ListedInvoice>> lookup;
     private final Bytes32 paymentHash;
-    private final Updates<ListedInvoice> updates;
-    private Runnable unlisten = () -> { };
+    private final UpdateStream<ListedInvoice> updates;
     private Optional<InvoiceStatus> told = Optional.empty();
-    private boolean over;
 
-    private InvoiceStream(ApiServices services, Function<Bytes32, CompletionStage<ListedInvoice>> lookup,
+    InvoiceStream(ApiServices services, Function<Bytes32, CompletionStage<ListedInvoice>> lookup,
             Bytes32 paymentHash, Updates<ListedInvoice> updates) {
         this.services = services;
         this.lookup = lookup;
         this.paymentHash = paymentHash;
-        this.updates = updates;
+        this.updates = new UpdateStream<>(updates);
     }
 
-    static Subscription start(ApiServices services, Function<Bytes32, CompletionStage<ListedInvoice>> lookup,
-            Bytes32 paymentHash, Updates<ListedInvoice> updates) {
-        InvoiceStream stream = new InvoiceStream(services, lookup, paymentHash, updates);
-        stream.listen();
-        stream.ask();
-        return stream::end;
-    }
-
-    private synchronized void listen() {
-        unlisten = services.news().invoices().listen(invoice -> {
+    Subscription start() {
+        updates.listen(services.news().invoices(), invoice -> {
             if (invoice.view().invoice().paymentHash().equals(paymentHash)) {
                 next(invoice);
             }
         });
+        ask();
+        return updates;
     }
 
     private synchronized void ask() {
-        if (!over) {
+        if (!updates.hasEnded()) {
             lookup.apply(paymentHash).whenComplete((invoice, failure) -> {
                 if (failure == null) {
                     next(invoice);
@@ -58,14 +51,14 @@ final class InvoiceStream {
                     failed(failure);
                 }
             });
-            services.system().scheduler().scheduleOnce(ASK_AGAIN, this::ask, services.system().executionContext());
+            services.after(ASK_AGAIN, this::ask);
         }
     }
 
     private synchronized void next(ListedInvoice invoice) {
         InvoiceStatus status = invoice.view().status();
         // States only go on: an answer from before the news may come after them.
-        if (over || told.filter(before -> before.compareTo(status) >= 0).isPresent()) {
+        if (told.filter(before -> before.compareTo(status) >= 0).isPresent()) {
             return;
         }
         // As lnd: clients take a change to ACCEPTED for a payment that waits for their preimage.
@@ -75,7 +68,6 @@ final class InvoiceStream {
         told = Optional.of(status);
         updates.next(invoice);
         if (status == InvoiceStatus.SETTLED || status == InvoiceStatus.CANCELED) {
-            end();
             updates.completed();
         }
     }
@@ -87,14 +79,8 @@ final class InvoiceStream {
     private synchronized void failed(Throwable failure) {
         boolean mayCome = StageFailure.cause(failure) instanceof Refused refused
                 && refused.code() == Refused.Code.NOT_FOUND;
-        if (!over && told.isEmpty() && !mayCome) {
-            end();
+        if (told.isEmpty() && !mayCome) {
             updates.failed(failure);
         }
-    }
-
-    private synchronized void end() {
-        over = true;
-        unlisten.run();
     }
 }

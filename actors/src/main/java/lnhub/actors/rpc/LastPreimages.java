@@ -1,6 +1,5 @@
 package lnhub.actors.rpc;
 
-import akka.actor.typed.ActorSystem;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -11,13 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import lnhub.actors.BriefFailure;
 import lnhub.actors.directory.DirectoryLog;
-import lnhub.actors.directory.Tables;
 import lnhub.actors.forward.HoldingRelay;
 import lnhub.actors.rpc.Interceptor.HtlcKey;
+import lnhub.actors.services.ApiServices;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.commitment.Settlement;
@@ -39,24 +37,20 @@ final class LastPreimages {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
 
-    private final ActorSystem<?> system;
-    private final Tables tables;
-    private final BiConsumer<ChannelRef, Command> tell;
+    private final ApiServices services;
     private final Deque<Given> given = new ArrayDeque<>();
 
     private record Given(HtlcKey place, Optional<ChannelRef> channel, Bytes32 preimage, long atNanos) {
     }
 
-    LastPreimages(ActorSystem<?> system, Tables tables, BiConsumer<ChannelRef, Command> tell) {
-        this.system = system;
-        this.tables = tables;
-        this.tell = tell;
+    LastPreimages(ApiServices services) {
+        this.services = services;
     }
 
     /** @param channel empty where this process does not know it: it has no host now, or closes in another one */
     synchronized void given(HtlcKey place, Optional<ChannelRef> channel, Bytes32 preimage) {
         if (given.isEmpty()) {
-            remindLater();
+            services.after(LONGEST_PAUSE, this::remind);
         }
         given.add(new Given(place, channel, preimage, System.nanoTime()));
         if (given.size() > Interceptor.MOST) {
@@ -64,14 +58,10 @@ final class LastPreimages {
         }
     }
 
-    private void remindLater() {
-        system.scheduler().scheduleOnce(LONGEST_PAUSE, this::remind, system.executionContext());
-    }
-
     private synchronized void remind() {
         recent().forEach(some -> withChannels(some).thenAccept(this::tell));
-        if (!given.isEmpty() && !system.whenTerminated().isCompleted()) {
-            remindLater();
+        if (!given.isEmpty() && !services.system().whenTerminated().isCompleted()) {
+            services.after(LONGEST_PAUSE, this::remind);
         }
     }
 
@@ -89,19 +79,19 @@ final class LastPreimages {
     }
 
     private void tell(List<Given> all) {
-        all.forEach(each -> each.channel().ifPresent(channel -> tell.accept(channel,
+        all.forEach(each -> each.channel().ifPresent(channel -> services.tell(channel,
                 new Command.EndHeld(each.place().htlcId(), new Settlement.Fulfilled(each.preimage())))));
     }
 
     private void repeat(List<Given> all, Duration pause, Duration left) {
-        if (all.isEmpty() || !left.isPositive() || system.whenTerminated().isCompleted()) {
+        if (all.isEmpty() || !left.isPositive() || services.system().whenTerminated().isCompleted()) {
             return;
         }
-        system.scheduler().scheduleOnce(pause, () -> withChannels(all).thenAccept(found -> {
+        services.after(pause, () -> withChannels(all).thenAccept(found -> {
             tell(found);
             Duration twice = pause.multipliedBy(2);
             repeat(found, twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE, left.minus(pause));
-        }), system.executionContext());
+        }));
     }
 
     /** The same while the database is away; without those that name no channel of ours once it has answered. */
@@ -109,15 +99,16 @@ final class LastPreimages {
         if (all.stream().allMatch(each -> each.channel().isPresent())) {
             return CompletableFuture.completedFuture(all);
         }
-        return tables.ask(() -> lookUp(all)).exceptionally(failed -> {
+        return services.tables().ask(() -> lookUp(all)).exceptionally(failed -> {
             LOG.warn("the channels for a program's last preimages are not known yet: {}", new BriefFailure(failed));
             return all;
         });
     }
 
     private List<Given> lookUp(List<Given> all) throws SQLException {
-        Map<Optional<ShortChannelId>, List<ChannelDirectory.Listing>> rows = DirectoryLog.open(tables.directory())
-                .stream().collect(Collectors.groupingBy(ChannelDirectory.Listing::shortChannelId));
+        Map<Optional<ShortChannelId>, List<ChannelDirectory.Listing>> rows =
+                DirectoryLog.open(services.tables().directory()).stream()
+                        .collect(Collectors.groupingBy(ChannelDirectory.Listing::shortChannelId));
         return all.stream().flatMap(each -> rows.getOrDefault(Optional.of(each.place().channel()), List.of()).stream()
                 .map(row -> new Given(each.place(), Optional.of(new ChannelRef(Bytes32.fromHex(row.entityId()))),
                         each.preimage(), each.atNanos()))).toList();

@@ -29,10 +29,8 @@ import lnhub.actors.messages.Entities;
 import lnhub.actors.services.ApiServices;
 
 /** The processes of the node. They are asked for when one is in trouble, so nothing here waits for all of them. */
-public final class MemberQueries {
+public record MemberQueries(ApiServices services) {
     private static final Duration WITHIN = Duration.ofSeconds(3);
-
-    private final ApiServices services;
 
     /** A peer's shard may move a moment after that of its channels, which takes them away once more. */
     private record Shards(Map<Address, Map<String, Integer>> channels, Map<Address, Map<String, Integer>> peers) {
@@ -54,10 +52,6 @@ public final class MemberQueries {
                     kind.get(process).keySet().forEach(shard -> hosts.put(Integer.valueOf(shard), process.toString())));
             return hosts;
         }
-    }
-
-    public MemberQueries(ApiServices services) {
-        this.services = services;
     }
 
     public CompletionStage<List<NodeMember>> list() {

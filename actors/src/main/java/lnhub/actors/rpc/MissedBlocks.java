@@ -81,7 +81,7 @@ final class MissedBlocks {
         if (failure == null) {
             block.ifPresent(watch::missed);
         } else {
-            watch.failed(Refusals.ofWallet(StageFailure.cause(failure)));
+            watch.stream().failed(Refusals.ofWallet(StageFailure.cause(failure)));
         }
     }
 }

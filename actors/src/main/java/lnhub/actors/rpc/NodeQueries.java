@@ -24,9 +24,6 @@ public final class NodeQueries {
     private record BlockTime(Tip tip, Instant time) {
     }
 
-    private record Chainside(boolean synced, Instant blockTime) {
-    }
-
     public NodeQueries(ApiServices services) {
         this.services = services;
         awaitWallet();
@@ -42,11 +39,10 @@ public final class NodeQueries {
                 .thenApply(best -> best.height() <= tip.height() && !services.chain().blocks().lacksPeers())
                 .exceptionallyCompose(failure -> StageFailure.cause(failure) instanceof ChainException
                         ? CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(failure));
-        CompletionStage<Chainside> chainside = synced.thenCombine(blockTime(tip), Chainside::new);
+        CompletionStage<Instant> blockTime = blockTime(tip);
         return services.channels().members().summaries().thenCombine(peerCount(), (channels, peers) ->
-                chainside.thenApply(chain -> new NodeInfo(facts(), services.network().announcement().now(), tip,
-                        chain.blockTime(), chain.synced(), walletCaughtUp,
-                        services.network().isSynced().getAsBoolean(), channels, peers, uris(services))))
+                synced.thenCombine(blockTime, (isSynced, time) -> new NodeInfo(facts(), services.announcement().now(),
+                        tip, time, isSynced, walletCaughtUp, services.gossip().isSynced(), channels, peers, uris())))
                 .thenCompose(info -> info);
     }
 
@@ -56,8 +52,7 @@ public final class NodeQueries {
             if (failure == null) {
                 walletCaughtUp = true;
             } else {
-                services.system().scheduler()
-                        .scheduleOnce(RETRY_AFTER, this::awaitWallet, services.system().executionContext());
+                services.after(RETRY_AFTER, this::awaitWallet);
             }
         });
     }
@@ -78,8 +73,8 @@ public final class NodeQueries {
         });
     }
 
-    static List<String> uris(ApiServices services) {
-        List<String> told = services.network().announcement().now().addresses();
+    private List<String> uris() {
+        List<String> told = services.announcement().now().addresses();
         return told.isEmpty() ? services.facts().uris()
                 : told.stream().map(address -> services.facts().nodeId() + "@" + address).toList();
     }

@@ -34,14 +34,10 @@ import lnhub.protocol.wire.Features;
 import lnhub.routing.path.RouteLimits;
 
 /** Checks the operator's payments and turns them into orders. Updates are as {@link NodePayments} has them. */
-public final class PaymentCalls {
+public record PaymentCalls(ApiServices services, NodePayments payments, PathEntrances blindedPaths) {
     private static final int MAX_OUTGOING = 1_000;
     /** From the request to the first HTLC of a given route, which leaves at once. */
     private static final long BEGUN_WITHIN_MS = 60_000;
-
-    private final ApiServices services;
-    private final NodePayments payments;
-    private final PathEntrances blindedPaths;
 
     /**
      * @param records          custom records for the payee, by type
@@ -53,12 +49,6 @@ public final class PaymentCalls {
     /** What an invoice says, or the operator in its place. */
     public record Payee(PublicKey nodeId, Bytes32 paymentHash, long amountMsat, int finalCltvExpiryDelta,
             Optional<Bytes32> paymentSecret, List<RoutingHint> hints) {
-    }
-
-    public PaymentCalls(ApiServices services, NodePayments payments, PathEntrances blindedPaths) {
-        this.services = services;
-        this.payments = payments;
-        this.blindedPaths = blindedPaths;
     }
 
     /** In one part: nothing says that the payee takes more. */

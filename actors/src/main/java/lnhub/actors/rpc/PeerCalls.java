@@ -1,19 +1,16 @@
 package lnhub.actors.rpc;
 
-import akka.actor.typed.RecipientRef;
-import akka.actor.typed.Scheduler;
-import akka.actor.typed.javadsl.AskPattern;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import lnhub.actors.StageFailure;
+import lnhub.actors.Stages;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
@@ -30,17 +27,11 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
 
 /** Lists, connects and disconnects peers, and exchanges custom messages with them. */
-public final class PeerCalls {
+public record PeerCalls(ApiServices services) {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
-
-    private final ApiServices services;
 
     /** A connected peer. */
     public record Peer(ShownConnection connection, PeerCommand.Details details, List<ChannelSummary> channels) {
-    }
-
-    public PeerCalls(ApiServices services) {
-        this.services = services;
     }
 
     public CompletionStage<List<Peer>> peers() {
@@ -55,20 +46,16 @@ public final class PeerCalls {
                 .collect(Collectors.groupingBy(channel -> channel.peer().get()));
         Map<PublicKey, List<ShownConnection>> connectionsOf = connections.stream()
                 .collect(Collectors.groupingBy(ShownConnection::nodeId, TreeMap::new, Collectors.toList()));
-        List<CompletableFuture<Optional<Peer>>> asked = connectionsOf.entrySet().stream()
-                .map(peer -> peer(peer.getKey(), peer.getValue(), channelsOf.getOrDefault(peer.getKey(), List.of()))
-                        .toCompletableFuture()).toList();
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenApply(all -> asked.stream()
-                .flatMap(peer -> peer.join().stream()).toList());
+        return Stages.all(connectionsOf.entrySet().stream()
+                .map(peer -> peer(peer.getKey(), peer.getValue(), channelsOf.getOrDefault(peer.getKey(), List.of()))))
+                .thenApply(peers -> peers.stream().flatMap(Optional::stream).toList());
     }
 
     private CompletionStage<Optional<Peer>> peer(PublicKey nodeId, List<ShownConnection> connections,
             List<ChannelSummary> channels) {
-        RecipientRef<PeerCommand> entity = services.channels().peers().apply(nodeId);
-        Scheduler scheduler = services.system().scheduler();
         CompletionStage<PeerCommand.Details> asked = services.allows(Capability.PEER_DETAILS)
-                ? AskPattern.ask(entity, PeerCommand.Describe::new, ANSWER_WITHIN, scheduler)
-                : AskPattern.ask(entity, PeerCommand.Query::new, ANSWER_WITHIN, scheduler)
+                ? services.ask(nodeId, PeerCommand.Describe::new, ANSWER_WITHIN)
+                : services.ask(nodeId, PeerCommand.Query::new, ANSWER_WITHIN)
                         .thenApply(status -> new PeerCommand.Details(status, 0, List.of()));
         return asked.thenApply(details -> details.status().connected()
                 ? Optional.of(new Peer(current(connections, details.status()), details, channels)) : Optional.empty());
@@ -105,9 +92,8 @@ public final class PeerCalls {
 
     /** @param note ends the text of a refusal */
     private CompletionStage<Void> dial(PublicKey nodeId, String host, int port, Duration timeout, String note) {
-        CompletionStage<PeerCommand.Answer> answer = AskPattern.ask(services.channels().peers().apply(nodeId),
-                replyTo -> new PeerCommand.Connect(new PeerCommand.Address(host, port), replyTo), timeout,
-                services.system().scheduler());
+        CompletionStage<PeerCommand.Answer> answer = services.ask(nodeId,
+                replyTo -> new PeerCommand.Connect(new PeerCommand.Address(host, port), replyTo), timeout);
         return answer.handle((done, failure) -> {
             if (failure != null) {
                 throw StageFailure.cause(failure) instanceof TimeoutException
@@ -131,8 +117,7 @@ public final class PeerCalls {
 
     /** Also undoes a permanent {@link #connect}. The peer may come back after a minute. */
     public CompletionStage<Void> disconnect(PublicKey nodeId) {
-        CompletionStage<PeerCommand.Answer> answer = AskPattern.ask(services.channels().peers().apply(nodeId),
-                PeerCommand.Disconnect::new, ANSWER_WITHIN, services.system().scheduler());
+        CompletionStage<PeerCommand.Answer> answer = services.ask(nodeId, PeerCommand.Disconnect::new, ANSWER_WITHIN);
         CompletionStage<Boolean> removed =
                 services.tables().ask(() -> services.tables().permanentPeers().remove(nodeId));
         return answer.thenCombine(removed, (done, wasPermanent) -> {
@@ -151,17 +136,15 @@ public final class PeerCalls {
     public CompletionStage<Void> send(PublicKey peer, long type, Bytes data) {
         Refusals.within("type", type, PeerMessage.FIRST_TYPE, 0xFFFF);
         Refusals.within("the number of bytes in data", data.length(), 0, PeerMessage.MAX_BYTES);
-        return AskPattern.ask(services.channels().peers().apply(peer), PeerCommand.Query::new,
-                ANSWER_WITHIN, services.system().scheduler()).thenApply(status -> {
-                    if (!status.connected()) {
-                        throw Refusals.notFound("peer is not connected");
-                    }
-                    services.news().plugins().say().accept(new PeerMessage(peer, (int) type, data));
-                    return null;
-                });
+        return services.ask(peer, PeerCommand.Query::new, ANSWER_WITHIN).thenAccept(status -> {
+            if (!status.connected()) {
+                throw Refusals.notFound("peer is not connected");
+            }
+            services.news().said().tell(new PeerMessage(peer, (int) type, data));
+        });
     }
 
     public Subscription messages(Updates<PeerMessage> messages) {
-        return services.news().plugins().heard().listen(new HeardMessages(messages)::heard)::run;
+        return services.news().heard().listen(new HeardMessages(messages)::heard)::run;
     }
 }

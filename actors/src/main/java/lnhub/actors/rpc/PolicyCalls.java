@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import lnhub.actors.api.Refused;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
@@ -33,12 +32,10 @@ import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.graph.Direction;
 
 /** What we ask for forwarding, and what it has brought. */
-public final class PolicyCalls {
+public record PolicyCalls(ApiServices services) {
     private static final Executor NEXT_LOOK = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
     /** Three seconds. */
     private static final int LOOKS = 150;
-
-    private final ApiServices services;
 
     public record FeeReport(List<NodeChannel> channels, long dayFeesMsat, long weekFeesMsat, long monthFeesMsat) {
     }
@@ -50,10 +47,6 @@ public final class PolicyCalls {
      * @param pinned whether the fee engine leaves ours alone
      */
     public record FeeRates(long oursPpm, OptionalLong theirsPpm, boolean pinned) {
-    }
-
-    public PolicyCalls(ApiServices services) {
-        this.services = services;
     }
 
     /**
@@ -106,9 +99,9 @@ public final class PolicyCalls {
     }
 
     private Optional<ChannelUpdate> inGraph(NodeChannel ours) {
-        return services.network().graph().get().channel(ours.shortChannelId())
+        return services.graph().channel(ours.shortChannelId())
                 .flatMap(channel -> channel.direction(channel.nodeId(0).equals(ours.peer()) ? 1 : 0))
-                .map(Direction::update).or(() -> services.network().ownUpdates().apply(ours.shortChannelId()));
+                .map(Direction::update).or(() -> services.ownUpdate(ours.shortChannelId()));
     }
 
     /** Stored first, as a policy is. The order lets the call end only when the channel's process knows. */
@@ -196,7 +189,7 @@ public final class PolicyCalls {
         Map<ShortChannelId, FeeRates> rates = new HashMap<>();
         all.all().forEach(channel -> rates.put(channel.shortChannelId(), new FeeRates(
                 channel.policy().feeProportionalMillionths(),
-                services.network().peerUpdates().apply(channel.shortChannelId()).stream()
+                services.gossip().peerUpdate(channel.shortChannelId()).stream()
                         .mapToLong(ChannelUpdate::feeProportionalMillionths).findFirst(),
                 all.isPinned(channel.ref()))));
         return rates;
@@ -219,7 +212,7 @@ public final class PolicyCalls {
             ShownChannel channel = found.filter(shown -> shown.state() instanceof Normal).orElseThrow(() ->
                     Refusals.notFound("no open channel has this funding output"));
             if (mustBeActive && !channel.connected()) {
-                throw new Refused(Refused.Code.FAILED_PRECONDITION, "the channel is not active: its peer is away");
+                throw Refusals.precondition("the channel is not active: its peer is away");
             }
             return setDisabled(channel.ref(), disabled);
         });

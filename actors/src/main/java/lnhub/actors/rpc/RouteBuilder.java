@@ -33,7 +33,7 @@ final class RouteBuilder {
     private RouteBuilder(ApiServices services, Optional<ShortChannelId> outgoingChannel, long amountMsat) {
         this.services = services;
         this.outgoingChannel = outgoingChannel;
-        this.graph = services.network().graph().get();
+        this.graph = services.graph();
         this.amountMsat = amountMsat;
     }
 
@@ -92,7 +92,7 @@ final class RouteBuilder {
     }
 
     private void begin(PublicKey peer) {
-        PeerPolicies peers = new PeerPolicies(graph, services.network().peerUpdates());
+        PeerPolicies peers = new PeerPolicies(graph, services.gossip()::peerUpdate);
         FirstHop first = services.channels().all().with(peer).stream()
                 .filter(channel -> channel.usable()
                         && outgoingChannel.map(channel.shortChannelId()::equals).orElse(true)

@@ -65,7 +65,7 @@ public final class RouteQueries {
 
     public RouteQueries(ApiServices services) {
         this.services = services;
-        this.paths = new CurrentPathFinder(services.network().graph());
+        this.paths = new CurrentPathFinder(services::graph);
     }
 
     /**
@@ -123,7 +123,7 @@ public final class RouteQueries {
         PathFinder finder = paths.get();
         PublicKey end = isCircular(query) ? Circle.OURSELVES : query.destination();
         Avoid avoid = avoid(query, penaltiesMsat, finder.graph(), end);
-        PeerPolicies peers = new PeerPolicies(finder.graph(), services.network().peerUpdates());
+        PeerPolicies peers = new PeerPolicies(finder.graph(), services.gossip()::peerUpdate);
         List<NodeChannel> out = services.channels().all().all().stream()
                 .filter(channel -> mayBegin(channel, query, avoid)).toList();
         List<Circle.Sides> choices = isCircular(query) ? Circle.sides(out, back(query.restrictions()), peers)
@@ -213,7 +213,7 @@ public final class RouteQueries {
 
     /** 0 when only a hint tells of the channel. */
     public long capacitySat(ShortChannelId channel) {
-        Optional<Long> announced = services.network().graph().get().channel(channel).map(Channel::capacitySat);
+        Optional<Long> announced = services.graph().channel(channel).map(Channel::capacitySat);
         return announced.or(() -> services.channels().all().get(channel).map(ours -> ours.funding().capacitySat()))
                 .orElse(0L);
     }

@@ -50,7 +50,7 @@ public final class SignerCalls {
 
     /** Whether it is this node, or one with a channel in the graph. */
     public boolean isKnownNode(PublicKey nodeId) {
-        return nodeId.equals(nodeId()) || services.network().graph().get().hasCheckedChannel(nodeId);
+        return nodeId.equals(nodeId()) || services.graph().hasCheckedChannel(nodeId);
     }
 
     /** A key that no process has handed out before. */

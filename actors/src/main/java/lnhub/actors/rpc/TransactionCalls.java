@@ -26,19 +26,16 @@ import lnhub.actors.services.SendAllFee;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /** Sends, publishes and labels transactions. Where lnd's clients read a refusal, its words are lnd's. */
-public final class TransactionCalls {
-    static final long MAX_MONEY_SAT = 2_100_000_000_000_000L;
+public record TransactionCalls(ApiServices services, FundingAddresses addresses) {
     /** 4,000 sat/vB: more is a typing error. */
     private static final int MAX_FEERATE_PER_KW = 1_000_000;
     /** No output of this size is dust, whatever its script (BOLT 3, "Dust Limits"). */
     private static final long LEAST_SAT = 546;
-
-    private final ApiServices services;
-    private final FundingAddresses addresses;
 
     /**
      * @param amountSat    ignored when {@code all}
@@ -47,11 +44,6 @@ public final class TransactionCalls {
      */
     public record SendCoins(String address, long amountSat, boolean all, OptionalInt feeratePerKw, String requestId,
             CoinChoice coins) {
-    }
-
-    public TransactionCalls(ApiServices services, FundingAddresses addresses) {
-        this.services = services;
-        this.addresses = addresses;
     }
 
     /**
@@ -92,7 +84,7 @@ public final class TransactionCalls {
                     certain(request.requestId(), sendAll(name, script, Math.max(LEAST_SAT, balance.confirmedSat()),
                             feerate, request.coins(), errand)));
         }
-        Refusals.within("the amount in satoshi", request.amountSat(), 1, MAX_MONEY_SAT);
+        Refusals.within("the amount in satoshi", request.amountSat(), 1, UnsignedTransaction.MAX_MONEY_SAT);
         return certain(request.requestId(), services.chain().wallet().send(
                 name, script, request.amountSat(), feerate, request.coins()).thenApply(Wallet.FundedTransaction::txid));
     }

@@ -8,25 +8,20 @@ import java.util.concurrent.CompletionStage;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.services.ApiServices;
-import lnhub.actors.services.NodeFacts;
 import lnhub.actors.services.Refusals;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.persistence.tables.WalletTransactions.Row;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
-import org.bitcoinj.script.Script;
-import org.bitcoinj.script.ScriptException;
 
 /** The transactions that paid the wallet or were paid by it. Refused when the wallet is bitcoind's. */
-public final class TransactionQueries {
+public record TransactionQueries(ApiServices services) {
     public static final int MAX_PAGE = WalletTransactions.MAX_LIMIT;
     /** Of the script that two keys share: a channel's funding output (BOLT 3, "Funding Transaction Output"). */
     private static final int FUNDING_SCRIPT_SIZE = 71;
     private static final byte OP_2 = 0x52;
     private static final byte OP_CHECKMULTISIG = (byte) 0xae;
-
-    private final ApiServices services;
 
     /** Heights, both inclusive. @param unconfirmed whether those in the mempool are wanted, too */
     public record Range(int from, int to, boolean unconfirmed) {
@@ -37,10 +32,6 @@ public final class TransactionQueries {
      * @param label  may be empty
      */
     public record Listed(Row row, int confirmations, long feeSat, String label) {
-    }
-
-    public TransactionQueries(ApiServices services) {
-        this.services = services;
     }
 
     /** Blocks. Refused if nobody writes the table. */
@@ -77,17 +68,12 @@ public final class TransactionQueries {
 
     /** Each transaction when it is first seen, and when its block changes. */
     public Subscription subscribe(Updates<Listed> updates) {
-        return TransactionStream.start(services, this, updates);
+        return new TransactionStream(this, updates).start(services);
     }
 
     /** The address of an output script on the node's network, if it has one. */
     public Optional<String> address(Bytes script) {
-        try {
-            return Optional.of(Script.parse(script.toArray())
-                    .getToAddress(NodeFacts.bitcoin(services.facts().network())).toString());
-        } catch (ScriptException | IllegalArgumentException none) {
-            return Optional.empty();
-        }
+        return services.facts().address(script);
     }
 
     private CompletionStage<List<Listed>> withDetails(List<Row> rows) {

@@ -17,22 +17,17 @@ import lnhub.actors.services.SpendingCost;
 import lnhub.protocol.sweep.SweepPromise;
 import lnhub.protocol.sweep.UtxoWorth;
 import lnhub.protocol.transactions.Taproot;
+import lnhub.protocol.transactions.UnsignedTransaction;
 
 /** The wallet's addresses, balance and UTXOs. */
-public final class WalletQueries {
+public record WalletQueries(ApiServices services) {
     private static final int MAX_OUTPUTS = 1_000;
-
-    private final ApiServices services;
 
     /** @param internal whether it has change, or what a channel has paid */
     public record Address(String address, boolean taproot, boolean internal, long balanceSat) {
     }
 
     public record FeeEstimate(long feeSat, List<Unspent> inputs) {
-    }
-
-    public WalletQueries(ApiServices services) {
-        this.services = services;
     }
 
     public ChainView chain() {
@@ -100,7 +95,7 @@ public final class WalletQueries {
             int leastConfirmations) {
         Refusals.within("the number of outputs", amountsSat.size(), 1, MAX_OUTPUTS);
         amountsSat.values().forEach(sat ->
-                Refusals.within("the amount in satoshi", sat, 1, TransactionCalls.MAX_MONEY_SAT));
+                Refusals.within("the amount in satoshi", sat, 1, UnsignedTransaction.MAX_MONEY_SAT));
         List<Integer> scripts = amountsSat.keySet().stream().map(address ->
                 Refusals.read("address", address, services.chain().wallet()::scriptOf).length()).toList();
         SpendingCost cost = new SpendingCost(scripts, amountsSat.values().stream().mapToLong(Long::longValue).sum(),

@@ -16,23 +16,16 @@ import lnhub.persistence.tables.ChannelDirectory;
 /**
  * All channels of the node that have not ended, or none. After a start, or where they move to, they wake up one by one:
  * a list without the others would look complete, and tools take for closed what is not in it.
+ *
+ * @param awake whether the directory need not be asked
  */
-public final class AwakeChannels {
+public record AwakeChannels(ApiServices services, BooleanSupplier awake) {
     /** Until the second look; each time it is waited twice as long as before. */
     private static final long PAUSE_MS = 250;
     private static final int LOOKS_AGAIN = 4;
 
-    private final ApiServices services;
-    /** Whether the directory need not be asked. */
-    private final BooleanSupplier awake;
-
     public AwakeChannels(ApiServices services) {
         this(services, services.channels().awake());
-    }
-
-    private AwakeChannels(ApiServices services, BooleanSupplier awake) {
-        this.services = services;
-        this.awake = awake;
     }
 
     /** For what cannot be undone: a process knows only of its own channels whether they are awake. */

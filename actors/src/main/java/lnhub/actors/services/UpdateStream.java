@@ -1,42 +1,53 @@
 package lnhub.actors.services;
 
+import java.util.function.Consumer;
+import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
+import lnhub.actors.news.Source;
 
-/** One stream to the operator: nothing follows its end. Used by one actor. */
-public final class UpdateStream<T> {
+/** One stream to a client: nothing follows its end, and its source is unsubscribed then. For all threads. */
+public final class UpdateStream<T> implements Subscription {
     private final Updates<T> updates;
-    private boolean ended;
+    private Runnable unlisten = () -> { };
+    private volatile boolean ended;
 
     public UpdateStream(Updates<T> updates) {
         this.updates = updates;
     }
 
+    /** Listens to one source until the stream ends. */
+    public synchronized <E> void listen(Source<E> source, Consumer<E> listener) {
+        unlisten = source.listen(listener);
+    }
+
+    /** Takes no lock, so it may be called with another one held. */
     public boolean hasEnded() {
         return ended;
     }
 
-    public void next(T update) {
+    public synchronized void next(T update) {
         if (!ended) {
             updates.next(update);
         }
     }
 
-    public void completed() {
+    public synchronized void completed() {
         if (!ended) {
-            ended = true;
+            cancel();
             updates.completed();
         }
     }
 
-    public void failed(Throwable cause) {
+    public synchronized void failed(Throwable cause) {
         if (!ended) {
-            ended = true;
+            cancel();
             updates.failed(cause);
         }
     }
 
-    /** Nobody listens any more. */
-    public void cancelled() {
+    @Override
+    public synchronized void cancel() {
         ended = true;
+        unlisten.run();
     }
 }

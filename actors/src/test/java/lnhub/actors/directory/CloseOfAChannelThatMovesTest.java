@@ -28,7 +28,7 @@ class CloseOfAChannelThatMovesTest extends HubFixture {
         RecordedUpdates<CloseUpdate> closing = new RecordedUpdates<>();
         ChannelState open = hub.show(1, TestStates.normal(1));
         hub.closeCalls.close(new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(), Optional.empty(),
-                OptionalInt.empty(), false), closing);
+                OptionalInt.empty(), false, false), closing);
         hub.channel.expectMessageClass(ChannelCommand.Ask.class, Duration.ofMinutes(1));
         ChannelState begun = hub.show(1, open.apply(new Event.ShutdownDecided(TestStates.CLOSE_SCRIPT)));
 

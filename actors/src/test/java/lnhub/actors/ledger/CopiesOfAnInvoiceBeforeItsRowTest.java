@@ -27,7 +27,6 @@ import lnhub.actors.invoice.ListedInvoice;
 import lnhub.actors.invoice.NewInvoice;
 import lnhub.actors.invoice.StoredInvoice;
 import lnhub.actors.news.Feed;
-import lnhub.actors.node.NodeFeeds;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.actors.rpc.TestStates;
 import lnhub.persistence.kryo.KryoCodec;
@@ -116,8 +115,7 @@ class CopiesOfAnInvoiceBeforeItsRowTest {
     private Consumer<InvoiceView> followed() {
         Feed<ListedInvoice> followed = Feed.local(system, "invoices", ListedInvoice.class);
         followed.listen(told -> { });
-        NodeFeeds feeds = new NodeFeeds(null, null, null, followed, null, null, null, null, null, null, null);
-        return news -> feeds.tell(news, list);
+        return news -> NodeInvoices.publish(news, list, followed);
     }
 
     private Invoices invoices(OperatorList<InvoiceView> into, Consumer<InvoiceView> news) {

@@ -89,7 +89,7 @@ class BatchOpeningTest {
     }
 
     private static OpenOrder open(int n) {
-        return new OpenOrder(TestStates.key(n + 1), new OpenRequest(n * 1_000_000L, 0, true));
+        return TestStates.order(TestStates.key(n + 1), new OpenRequest(n * 1_000_000L, 0, true));
     }
 
     private static FundingCalls.Batch batch(OpenOrder... channels) {

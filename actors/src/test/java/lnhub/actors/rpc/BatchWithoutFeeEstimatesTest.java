@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Without estimates of bitcoind whoever names a fee rate, or pays with another wallet, can open channels. */
 class BatchWithoutFeeEstimatesTest {
-    private static final OpenOrder OPEN = new OpenOrder(TestStates.PEER, new OpenRequest(1_000_000, 0, true));
+    private static final OpenOrder OPEN = TestStates.order(TestStates.PEER, new OpenRequest(1_000_000, 0, true));
 
     @TempDir
     Path folder;

@@ -30,7 +30,7 @@ class ForcedAfterReorganisationTest {
             hub.show(1, undone);
             RecordedUpdates<CloseUpdate> closing = new RecordedUpdates<>();
             hub.closeCalls.close(new CloseChannel(TestStates.funding(1), true, OptionalInt.empty(), Optional.empty(),
-                    OptionalInt.empty(), false), closing);
+                    OptionalInt.empty(), false, false), closing);
             closing.expect(new CloseUpdate.Pending(TestStates.spender(1).txid()));
             assertThat(hub.channel.expectMessageClass(ChannelCommand.Ask.class).command())
                     .isInstanceOf(Command.ForceClose.class);

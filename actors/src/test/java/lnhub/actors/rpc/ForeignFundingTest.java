@@ -14,7 +14,6 @@ import java.util.OptionalInt;
 import lnhub.actors.directory.DirectoryLog;
 import lnhub.actors.funding.CloseChannel;
 import lnhub.actors.funding.CloseUpdate;
-import lnhub.actors.funding.OpenOrder;
 import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.AwaitingReady;
@@ -84,7 +83,7 @@ class ForeignFundingTest {
         hub.show(REAL, TestStates.normal(REAL));
         hub.show(STRANGERS, strangers());
         hub.closeCalls.close(new CloseChannel(FUNDING, true, OptionalInt.empty(), Optional.empty(),
-                OptionalInt.empty(), false), new RecordedUpdates<CloseUpdate>());
+                OptionalInt.empty(), false, false), new RecordedUpdates<CloseUpdate>());
         assertThat(asked.receiveMessage()).isEqualTo(TestStates.ref(REAL));
     }
 
@@ -140,7 +139,7 @@ class ForeignFundingTest {
     @Test
     void aStrangersChannelThatComesToNothingIsNotTakenForTheOneThatOpens() throws Exception {
         RecordedUpdates<OpenUpdate> opening = new RecordedUpdates<>();
-        hub.fundingCalls.open(new OpenOrder(TestStates.PEER, new OpenRequest(1_000_000, 0, true)), opening);
+        hub.fundingCalls.open(TestStates.order(TestStates.PEER, new OpenRequest(1_000_000, 0, true)), opening);
         hub.peer.expectMessageClass(PeerCommand.Query.class).replyTo().tell(new PeerCommand.Status(true,
                 Optional.empty(), false, Optional.of(Features.of(Features.ANCHORS)), 0, 0));
         PeerCommand.Open open = hub.peer.expectMessageClass(PeerCommand.OpenFrom.class).open();

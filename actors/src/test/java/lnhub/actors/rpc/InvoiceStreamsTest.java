@@ -58,9 +58,9 @@ class InvoiceStreamsTest extends HubFixture {
 
     /** @param now null: there is no such invoice yet */
     private void followOne(InvoiceStatus now) {
-        InvoiceStream.start(hub.services, _ -> now == null ? CompletableFuture.failedStage(Refusals.notFound("none"))
+        new InvoiceStream(hub.services, _ -> now == null ? CompletableFuture.failedStage(Refusals.notFound("none"))
                 : CompletableFuture.completedStage(listed(now)),
-                invoice(1, InvoiceStatus.OPEN).invoice().paymentHash(), updates);
+                invoice(1, InvoiceStatus.OPEN).invoice().paymentHash(), updates).start();
     }
 
     /** ACCEPTED with the preimage is left out of the changes. Events are shown as recorded, whatever their age. */

@@ -59,7 +59,7 @@ class LostOrderToCloseTest {
 
     private ChannelCommand.Ask close(boolean force, OptionalInt highestPerKw) {
         hub.closeCalls.close(new CloseChannel(TestStates.funding(1), force, OptionalInt.empty(), Optional.empty(),
-                highestPerKw, false), closing);
+                highestPerKw, false, false), closing);
         return hub.channel.expectMessageClass(ChannelCommand.Ask.class);
     }
 

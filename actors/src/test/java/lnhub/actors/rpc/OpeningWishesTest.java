@@ -79,8 +79,8 @@ class OpeningWishesTest extends HubFixture {
         ActorTestKit kit = ActorTestKit.create(ActorSystem.create(Behaviors.empty(), "api", ActorSystemSetup.create(
                 BootstrapSetup.create(ConfigFactory.parseString("akka.actor.provider = local")
                         .withFallback(ConfigFactory.load())), AkkaKryoSerializer.setup(NodeRegistry.create(version)))));
-        OpenOrder order = new OpenOrder(TestStates.PEER, new OpenRequest(1_000_000, 0, true, OptionalInt.empty(), false,
-                false, new OpenLimits(0, 0, 30, 0, 0)));
+        OpenOrder order = TestStates.order(TestStates.PEER, new OpenRequest(1_000_000, 0, true, OptionalInt.empty(),
+                false, false, new OpenLimits(0, 0, 30, 0, 0)));
         try (TestHub upgrading = new TestHub(folder, kit, AllMembers::alone)) {
             upgrading.fundingCalls.open(order, opening);
             opening.expectRefused(Code.FAILED_PRECONDITION, "hub cluster commit-version");

@@ -181,7 +181,8 @@ class OperatorCallsTest {
     void allCoinsAreSentWithoutTheFee() throws Exception {
         try (TestHub hub = new TestHub(folder)) {
             String address = TestHub.get(hub.walletQueries.newAddress(false));
-            assertThat(TestHub.get(hub.walletQueries.balance())).isEqualTo(new WalletBalance(50_000, 7, 9, 0, 25_000));
+            assertThat(TestHub.get(hub.walletQueries.balance()))
+                    .isEqualTo(new WalletBalance(50_000, 7, 9, 0, 25_000, 0));
             Bytes32 txid = TestHub.get(hub.transactions.sendCoins(pay(address, 0, OptionalInt.empty())));
             assertThat(txid).isEqualTo(TestStates.bytes32(5));
             assertThat(hub.wallet.lastSentSat).isEqualTo(50_000 - FakeWallet.FEE_SAT);

@@ -74,7 +74,7 @@ class OutsideFundingTest {
     }
 
     private static OpenOrder open() {
-        return new OpenOrder(TestStates.PEER, new OpenRequest(CHANNEL.amountSat(), 0, true));
+        return TestStates.order(TestStates.PEER, new OpenRequest(CHANNEL.amountSat(), 0, true));
     }
 
     /** Until the peer has accepted. */

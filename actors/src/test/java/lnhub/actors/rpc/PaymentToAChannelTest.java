@@ -13,7 +13,6 @@ import java.util.concurrent.CompletionStage;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.funding.FundingCalls.Outside;
-import lnhub.actors.funding.OpenOrder;
 import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.rpc.JointPayment.SendMany;
@@ -91,7 +90,7 @@ class PaymentToAChannelTest {
     void theAddressThatAnOpeningAsksForIsNotPaid(Call call) throws Exception {
         RecordedUpdates<OpenUpdate> updates = new RecordedUpdates<>();
         hub.others.put(PARAMS.ref(), hub.kit.spawn(Behaviors.ignore()));
-        hub.fundingCalls.openUnfunded(new OpenOrder(TestStates.PEER, new OpenRequest(PAID_SAT, 0, true)),
+        hub.fundingCalls.openUnfunded(TestStates.order(TestStates.PEER, new OpenRequest(PAID_SAT, 0, true)),
                 new Outside(TestStates.bytes32(80), Optional.empty(), true), updates);
         hub.peer.expectMessageClass(PeerCommand.Query.class).replyTo().tell(new PeerCommand.Status(true,
                 Optional.empty(), false, Optional.of(Features.of(Features.ANCHORS)), 0, 0));

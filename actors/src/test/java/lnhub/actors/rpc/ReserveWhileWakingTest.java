@@ -11,7 +11,6 @@ import java.util.concurrent.CompletionStage;
 import lnhub.actors.api.Refused;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
-import lnhub.actors.funding.OpenOrder;
 import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.rpc.JointPayment.SendMany;
@@ -48,7 +47,7 @@ class ReserveWhileWakingTest extends HubFixture {
     @Test
     void nothingIsSpentBeforeAllChannelsAreCounted() throws Exception {
         RecordedUpdates<OpenUpdate> opening = new RecordedUpdates<>();
-        hub.fundingCalls.open(new OpenOrder(TestStates.PEER, new OpenRequest(1_000_000, 0, true)), opening);
+        hub.fundingCalls.open(TestStates.order(TestStates.PEER, new OpenRequest(1_000_000, 0, true)), opening);
         hub.peer.expectMessageClass(PeerCommand.Query.class).replyTo().tell(new PeerCommand.Status(true,
                 Optional.empty(), false, Optional.of(Features.of(Features.ANCHORS)), 0, 0));
         List<CompletionStage<?>> orders = List.of(sendMany(90_000),

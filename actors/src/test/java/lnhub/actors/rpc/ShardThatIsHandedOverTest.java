@@ -136,7 +136,8 @@ class ShardThatIsHandedOverTest {
         AllMembers alone = AllMembers.alone(new NodeChannels(new RelayPolicy(1_000, 100, 80, 1, Long.MAX_VALUE)),
                 new Connections(_ -> true));
         MemberQueries queries = new MemberQueries(new ApiServices(oldest, null, null, new ApiServices.Channels(null,
-                alone, null, null, null, null, null, null, null), null, null, null, null, null, null, null));
+                alone, null, null, null, null, null, null, null), null, null, null, null, false, null, null, null,
+                null));
         List<CompletableFuture<List<NodeMember>>> answers = IntStream.range(0, 200).mapToObj(i -> CompletableFuture
                 .supplyAsync(queries::list, CompletableFuture.delayedExecutor(7L * i, TimeUnit.MILLISECONDS))
                 .thenCompose(answer -> answer)).toList();

@@ -42,12 +42,12 @@ class StreamsTest extends HubFixture {
     // --- opening ---
 
     private static OpenOrder openAt(int feeratePerKw) {
-        return new OpenOrder(TestStates.PEER,
+        return TestStates.order(TestStates.PEER,
                 new OpenRequest(1_000_000, 0, true, OptionalInt.of(feeratePerKw), false, false, OpenLimits.NONE));
     }
 
     private static OpenOrder open(long capacitySat, long pushMsat) {
-        return new OpenOrder(TestStates.PEER, new OpenRequest(capacitySat, pushMsat, true));
+        return TestStates.order(TestStates.PEER, new OpenRequest(capacitySat, pushMsat, true));
     }
 
     private void answerStatus(boolean connected) {
@@ -134,7 +134,7 @@ class StreamsTest extends HubFixture {
         opening.expectRefused(Code.INVALID_ARGUMENT, "must be 20000 to 1000000000, got 19999");
         hub.fundingCalls.open(open(20_000, 20_000_001), opening);
         opening.expectRefused(Code.INVALID_ARGUMENT, "must be 0 to 20000000, got 20000001");
-        hub.fundingCalls.open(new OpenOrder(TestStates.NODE, new OpenRequest(20_000, 0, true)), opening);
+        hub.fundingCalls.open(TestStates.order(TestStates.NODE, new OpenRequest(20_000, 0, true)), opening);
         opening.expectRefused(Code.INVALID_ARGUMENT, "with itself");
         for (int feeratePerKw : List.of(249, 150_001)) {
             hub.fundingCalls.open(openAt(feeratePerKw), opening);
@@ -163,12 +163,12 @@ class StreamsTest extends HubFixture {
 
     private static CloseChannel close(int n, boolean force) {
         return new CloseChannel(TestStates.funding(n), force, OptionalInt.empty(), Optional.empty(),
-                OptionalInt.empty(), false);
+                OptionalInt.empty(), false, false);
     }
 
     private static CloseChannel closeAt(int n, boolean force, int feeratePerKw) {
         return new CloseChannel(TestStates.funding(n), force, OptionalInt.of(feeratePerKw), Optional.empty(),
-                OptionalInt.empty(), false);
+                OptionalInt.empty(), false, false);
     }
 
     /** What would be ignored is refused: the fee is agreed upon by then, or soon. */
@@ -196,7 +196,7 @@ class StreamsTest extends HubFixture {
 
     private static CloseChannel closeWithin(int highestPerKw) {
         return new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(), Optional.empty(),
-                OptionalInt.of(highestPerKw), false);
+                OptionalInt.of(highestPerKw), false, false);
     }
 
     private static Bytes transaction(int n, long lockTime, long sequence) {
@@ -299,7 +299,7 @@ class StreamsTest extends HubFixture {
         hub.closeCalls.close(closeAt(1, true, 300), closing);
         closing.expectRefused(Code.INVALID_ARGUMENT, "fixed by its signatures");
         hub.closeCalls.close(new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(),
-                Optional.of("bcrt10013" + "cd".repeat(19)), OptionalInt.empty(), false), closing);
+                Optional.of("bcrt10013" + "cd".repeat(19)), OptionalInt.empty(), false, false), closing);
         closing.expectRefused(Code.FAILED_PRECONDITION, "must be P2WPKH or P2WSH");
     }
 
@@ -308,7 +308,7 @@ class StreamsTest extends HubFixture {
         hub.show(1, TestStates.normal(1));
         Bytes elsewhere = Bytes.fromHex("0014" + "cd".repeat(20));
         hub.closeCalls.close(new CloseChannel(TestStates.funding(1), false, OptionalInt.empty(),
-                Optional.of("bcrt1" + elsewhere.toHex()), OptionalInt.empty(), true), closing);
+                Optional.of("bcrt1" + elsewhere.toHex()), OptionalInt.empty(), true, false), closing);
         closing.expect(new CloseUpdate.Begun(0));
         assertThat(hub.channel.expectMessageClass(ChannelCommand.Ask.class).command())
                 .isEqualTo(new Command.Close(OptionalInt.empty(), OptionalInt.empty(), Optional.of(elsewhere)));

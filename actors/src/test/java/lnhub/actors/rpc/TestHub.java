@@ -31,7 +31,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import lnhub.actors.acceptor.Acceptors;
@@ -51,18 +50,21 @@ import lnhub.actors.funding.FundingCalls;
 import lnhub.actors.funding.PsbtCalls;
 import lnhub.actors.gossip.AnnouncementFields;
 import lnhub.actors.gossip.FundingOutputs;
+import lnhub.actors.gossip.GraphView;
+import lnhub.actors.gossip.PublishedGraph;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
-import lnhub.actors.node.NodeFeeds;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.actors.peer.Connections;
 import lnhub.actors.peer.TestConnection;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
+import lnhub.actors.services.NodeFeeds;
+import lnhub.actors.services.NodeFeeds;
 import lnhub.actors.services.OwnAnnouncement;
 import lnhub.persistence.journal.JournalConfig;
-import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.persistence.kryo.AkkaKryoSerializer;
+import lnhub.persistence.kryo.ClusterVersion;
 import lnhub.persistence.kryo.KryoCodec;
 import lnhub.persistence.tables.ChannelDirectory;
 import lnhub.persistence.tables.Schema;
@@ -80,7 +82,6 @@ import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.Features;
 import lnhub.routing.forward.RelayPolicy;
-import lnhub.routing.graph.Graph;
 
 /** The API with everything around it that it needs: real tables on H2, probes in place of entities. */
 public final class TestHub implements AutoCloseable {
@@ -106,8 +107,8 @@ public final class TestHub implements AutoCloseable {
     /** Entities of channels that are to be told apart from {@link #channel}. */
     public final Map<ChannelRef, ActorRef<ChannelCommand>> others = new ConcurrentHashMap<>();
     public final ClosingListeners closingListeners = new ClosingListeners();
-    public final FundingOutputs fundings = new FundingOutputs();
-    public final AtomicReference<Graph> graph = new AtomicReference<>(Graph.EMPTY);
+    public final PublishedGraph graph = new PublishedGraph(new GraphView());
+    public final FundingOutputs fundings = graph.view().fundings();
     public volatile boolean awake = true;
     public volatile Bytes keptBackup = Bytes.EMPTY;
     public final HikariDataSource database;
@@ -171,9 +172,7 @@ public final class TestHub implements AutoCloseable {
                         nodeId -> peers.getOrDefault(nodeId, peer.ref()), TestStates::signer, () -> awake,
                         Acceptors.start(kit.system(), ChannelPolicy.DEFAULT, wallet::scriptOf), new SavedSplices()),
                 new ApiServices.ChainAccess(chain, view, wallet),
-                new ApiServices.Network(graph::get, () -> true, fundings, id -> Optional.empty(),
-                        id -> Optional.empty(), announcement),
-                feeds.forApi(false),
+                graph.view(), announcement, feeds, false,
                 new ChannelSeal(new KryoCodec(NodeRegistry.create()), TestStates.bytes32(6)), () -> keptBackup,
                 TestStates.NODE_SIGNER,
                 () -> CompletableFuture.completedFuture(null));

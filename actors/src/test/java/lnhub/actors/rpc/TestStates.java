@@ -3,11 +3,15 @@ package lnhub.actors.rpc;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import lnhub.actors.funding.OpenOrder;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.LongOutcomes;
+import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.channel.commitment.Assignment;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Origin;
@@ -27,6 +31,7 @@ import lnhub.protocol.signer.NodeKeys;
 import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.ChannelKeys;
+import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.OutPoint;
@@ -249,5 +254,11 @@ public final class TestStates {
         return ChannelState.NEW.apply(new Event.Recorded(normalEvents(n, new ChannelParams(p.ref(), p.channelId(),
                 p.localNodeId(), p.remoteNodeId(), p.funder(), p.announced(), p.format(),
                 p.local(), p.remote(), p.minimumDepth(), p.anySegwit(), p.closeScript(), true, false))));
+    }
+
+    /** An opening with nothing chosen beside the request. */
+    public static OpenOrder order(PublicKey peer, OpenRequest request) {
+        return new OpenOrder(peer, request, Optional.empty(), Optional.empty(), OptionalInt.empty(), false,
+                CoinChoice.ANY, OptionalLong.empty(), OptionalLong.empty(), "");
     }
 }

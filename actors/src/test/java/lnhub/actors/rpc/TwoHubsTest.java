@@ -29,7 +29,6 @@ import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.PolicyUpdate;
 import lnhub.actors.funding.CloseChannel;
 import lnhub.actors.funding.CloseUpdate;
-import lnhub.actors.funding.OpenOrder;
 import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.PeerCommand;
@@ -114,7 +113,7 @@ class TwoHubsTest {
 
     private static CloseChannel close(boolean force) {
         return new CloseChannel(TestStates.funding(1), force, OptionalInt.empty(), Optional.empty(),
-                OptionalInt.empty(), false);
+                OptionalInt.empty(), false, false);
     }
 
     @Test
@@ -257,7 +256,7 @@ class TwoHubsTest {
     }
 
     private ActorRef<Outcome> open(RecordedUpdates<OpenUpdate> opening) {
-        asked.fundingCalls.open(new OpenOrder(TestStates.PEER, new OpenRequest(1_000_000, 0, true)), opening);
+        asked.fundingCalls.open(TestStates.order(TestStates.PEER, new OpenRequest(1_000_000, 0, true)), opening);
         asked.peer.expectMessageClass(PeerCommand.Query.class, SOON).replyTo().tell(new PeerCommand.Status(true,
                 Optional.empty(), false, Optional.empty(), 0, 0));
         return asked.peer.expectMessageClass(PeerCommand.OpenFrom.class, SOON).open().replyTo();

@@ -66,7 +66,7 @@ class WaitingOutAnOutageTest {
         hub.awake = false;
         RecordedUpdates<CloseUpdate> client = new RecordedUpdates<>();
         hub.closeCalls.close(new CloseChannel(TestStates.funding(1), true, OptionalInt.empty(),
-                Optional.empty(), OptionalInt.empty(), false), client);
+                Optional.empty(), OptionalInt.empty(), false, false), client);
         while (client.isQuiet()) {
             theChannelIsToldNothing(1, MINUTE);
         }

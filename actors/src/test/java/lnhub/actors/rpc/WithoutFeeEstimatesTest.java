@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.OptionalInt;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
-import lnhub.actors.funding.OpenOrder;
 import lnhub.actors.funding.OpenUpdate;
 import lnhub.actors.rpc.TransactionCalls.SendCoins;
 import lnhub.protocol.channel.OpenRequest;
@@ -46,7 +45,7 @@ class WithoutFeeEstimatesTest {
         try (TestHub hub = new TestHub(folder)) {
             hub.view.feeRatesAreOld();
             RecordedUpdates<OpenUpdate> answers = new RecordedUpdates<>();
-            hub.fundingCalls.open(new OpenOrder(TestStates.PEER, new OpenRequest(1_000_000, 0, true)), answers);
+            hub.fundingCalls.open(TestStates.order(TestStates.PEER, new OpenRequest(1_000_000, 0, true)), answers);
             answers.expectRefused(Code.UNAVAILABLE, "this request did nothing");
             hub.peer.expectNoMessage();
         }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whether everything is well, and what to do if not. */
 class CheckupTest {
-    private static final WalletBalance RICH = new WalletBalance(1_000_000, 0, 0, 10_000, 25_000);
+    private static final WalletBalance RICH = new WalletBalance(1_000_000, 0, 0, 10_000, 25_000, 0);
 
     private long nanos;
     private List<DatabaseCheck> database = List.of();
@@ -65,7 +65,7 @@ class CheckupTest {
     @Test
     void whatMustBeDoneComesFirst() {
         List<Finding> found = findings(true, member(State.UNREACHABLE, 7, 5_000), SampleNode.PENDING,
-                new WalletBalance(4_000, 1_000, 0, 10_000, 0));
+                new WalletBalance(4_000, 1_000, 0, 10_000, 0, 0));
         assertThat(found).extracting(Finding::needed).containsExactly(true, true, true, true, false);
         assertThat(found).extracting(Finding::what).satisfiesExactly(
                 what -> assertThat(what).contains("10.0.0.1:25520 does not answer"),

@@ -46,7 +46,7 @@ public final class SampleNode {
     public static final OutPoint FUNDING = new OutPoint(Bytes32.fromHex("01" + "00".repeat(30) + "ef"), 1);
     public static final ShortChannelId SCID = ShortChannelId.of(103, 1, 1);
     public static final Instant TIME = Instant.ofEpochSecond(1_700_000_000, 5);
-    public static final WalletBalance WALLET = new WalletBalance(70, 20, 10, 5, 1_875);
+    public static final WalletBalance WALLET = new WalletBalance(70, 20, 10, 5, 1_875, 0);
     public static final TowerCalls.Stats TOWERS =
             new TowerCalls.Stats(new TowerCounts.Totals(40, 2, 1_000, 0, 0, 1, 0), 2_000);
     public static final List<DatabaseCheck> DATABASE = List.of(
