@@ -18,6 +18,8 @@ import lnhub.ops.lnrpc.NewAddressResponse;
 import lnhub.ops.lnrpc.Utxo;
 import lnhub.ops.lnrpc.WalletBalanceRequest;
 import lnhub.ops.lnrpc.WalletBalanceResponse;
+import lnhub.ops.walletrpc.AddrRequest;
+import lnhub.ops.walletrpc.AddrResponse;
 import lnhub.ops.walletrpc.ListAddressesRequest;
 import lnhub.ops.walletrpc.ListAddressesResponse;
 import lnhub.ops.walletrpc.WalletKitGrpc;
@@ -30,6 +32,7 @@ public record WalletService(WalletQueries wallet, Feerates feerates) implements 
     @Override
     public void register(Rpcs rpcs) {
         rpcs.unary(LightningGrpc.getNewAddressMethod(), this::newAddress);
+        rpcs.unary(WalletKitGrpc.getNextAddrMethod(), this::nextAddr);
         rpcs.unary(LightningGrpc.getWalletBalanceMethod(), this::walletBalance);
         rpcs.unary(LightningGrpc.getEstimateFeeMethod(), this::estimateFee);
         rpcs.unary(LightningGrpc.getListUnspentMethod(), this::listUnspent);
@@ -49,6 +52,18 @@ public record WalletService(WalletQueries wallet, Feerates feerates) implements 
         };
         return wallet.newAddress(taproot)
                 .thenApply(address -> NewAddressResponse.newBuilder().setAddress(address).build());
+    }
+
+    private CompletionStage<AddrResponse> nextAddr(AddrRequest request) {
+        Requests.refuse(request, "change");
+        WalletMessages.checkAccount(request.getAccount());
+        boolean taproot = switch (request.getType()) {
+            case UNKNOWN, WITNESS_PUBKEY_HASH -> false;
+            case TAPROOT_PUBKEY -> true;
+            default -> throw Refusals.invalid("type must be WITNESS_PUBKEY_HASH or TAPROOT_PUBKEY, got "
+                    + request.getType());
+        };
+        return wallet.newAddress(taproot).thenApply(address -> AddrResponse.newBuilder().setAddr(address).build());
     }
 
     private CompletionStage<WalletBalanceResponse> walletBalance(WalletBalanceRequest request) {
