@@ -123,7 +123,7 @@ final class ApiAssembly implements AutoCloseable {
                 new BackupService(backups, streams),
                 new FundingService(new FundingCalls(node, psbts, addresses),
                         node.channels().acceptors(), feerates, streams),
-                new WalletService(wallet, feerates),
+                new WalletService(wallet, feerates, actors::feeReserveSat),
                 new TransactionService(new TransactionCalls(node, addresses), new JointPayment(node, psbts, addresses),
                         bumps, feerates),
                 new TransactionHistoryService(new TransactionQueries(node), streams),

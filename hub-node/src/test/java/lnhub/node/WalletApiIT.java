@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import lnhub.actors.chain.Tip;
+import lnhub.actors.chain.Wallet;
 import lnhub.actors.funding.PsbtTemplate;
 import lnhub.node.sandbox.chain.RegtestChain;
 import lnhub.ops.chainrpc.ChainNotifierGrpc;
@@ -36,8 +37,11 @@ import lnhub.ops.lnrpc.FundingPsbtVerify;
 import lnhub.ops.lnrpc.FundingShim;
 import lnhub.ops.lnrpc.FundingShimCancel;
 import lnhub.ops.lnrpc.FundingTransitionMsg;
+import lnhub.ops.lnrpc.GetRecoveryInfoRequest;
+import lnhub.ops.lnrpc.GetRecoveryInfoResponse;
 import lnhub.ops.lnrpc.GetTransactionsRequest;
 import lnhub.ops.lnrpc.LightningGrpc;
+import lnhub.ops.lnrpc.NewAddressRequest;
 import lnhub.ops.lnrpc.OpenChannelRequest;
 import lnhub.ops.lnrpc.OpenStatusUpdate;
 import lnhub.ops.lnrpc.OutPoint;
@@ -49,6 +53,9 @@ import lnhub.ops.lnrpc.SendManyRequest;
 import lnhub.ops.lnrpc.Transaction;
 import lnhub.ops.lnrpc.TransactionDetails;
 import lnhub.ops.lnrpc.Utxo;
+import lnhub.ops.lnrpc.WalletAccountBalance;
+import lnhub.ops.lnrpc.WalletBalanceRequest;
+import lnhub.ops.lnrpc.WalletBalanceResponse;
 import lnhub.ops.signrpc.KeyLocator;
 import lnhub.ops.signrpc.TxOut;
 import lnhub.ops.walletrpc.AddressType;
@@ -71,10 +78,13 @@ import lnhub.ops.walletrpc.PendingSweep;
 import lnhub.ops.walletrpc.PendingSweepsRequest;
 import lnhub.ops.walletrpc.PsbtCoinSelect;
 import lnhub.ops.walletrpc.ReleaseOutputRequest;
+import lnhub.ops.walletrpc.RequiredReserveRequest;
 import lnhub.ops.walletrpc.SendOutputsRequest;
+import lnhub.ops.walletrpc.SignMessageWithAddrRequest;
 import lnhub.ops.walletrpc.SignPsbtRequest;
 import lnhub.ops.walletrpc.TxTemplate;
 import lnhub.ops.walletrpc.UtxoLease;
+import lnhub.ops.walletrpc.VerifyMessageWithAddrRequest;
 import lnhub.ops.walletrpc.WalletKitGrpc;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.TransactionOutput;
@@ -95,6 +105,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The on-chain wallet of a real node over gRPC: UTXOs, payments, PSBTs, fee bumps and chain notifications. */
 @Tag("ci")
@@ -125,6 +136,10 @@ class WalletApiIT {
         network = new TestNetwork(folder, chain);
         hub = network.start("hub");
         network.fund(hub, REWARDS);
+        connect();
+    }
+
+    private void connect() {
         client = hub.client();
         lightning = client.lightning();
         wallet = client.walletKit();
@@ -165,15 +180,18 @@ class WalletApiIT {
     @ParameterizedTest
     @CsvSource({
         // start_height, end_height, index_offset, max_transactions, the heights in the answer
-        "1, 3, 0, 0, 3 2 1", "1, 3, 1, 1, 2", "1, 3, 1, 0, 3 2", "3, 1, 0, 0, 1 2 3", "3, 1, 0, 1, 3",
-        "3, 1, 1, 5, 1 2",
+        "1, 3, 0, 0, 3 2 1", "1, 3, 1, 1, 2", "1, 3, 1, 0, 3 2", "3, 1, 0, 0, 3 2 1", "3, 1, 0, 1, 3",
+        "3, 1, 1, 5, 2 1",
         // "bos chart-chain-fees" goes back two months, on a young chain too.
         "-34250, -1, 0, 2, 2 1"})
     void pagesTransactions(int start, int end, int offset, int limit, String heights) {
-        TransactionDetails page = transactions(GetTransactionsRequest.newBuilder().setStartHeight(start)
-                .setEndHeight(end).setIndexOffset(offset).setMaxTransactions(limit));
+        var request = GetTransactionsRequest.newBuilder().setStartHeight(start).setEndHeight(end).setIndexOffset(offset)
+                .setMaxTransactions(limit);
+        TransactionDetails page = transactions(request);
 
         assertThat(page.getTransactionsList()).map(tx -> "" + tx.getBlockHeight()).containsExactly(heights.split(" "));
+        assertThat(transactions(request.setReverse(true)).getTransactionsList())
+                .isEqualTo(page.getTransactionsList().reversed());
         assertThat(page.getFirstIndex()).isEqualTo(offset);
         assertThat(page.getLastIndex()).isEqualTo(offset + page.getTransactionsCount() - 1);
     }
@@ -215,8 +233,11 @@ class WalletApiIT {
     }
 
     /** As ln-service asks. */
-    @Test
-    void bumpsAFeeByCpfp() {
+    @ParameterizedTest
+    @CsvSource({
+        // sat_per_vbyte, target_conf, deadline_delta, the feerate that is paid
+        "0, 144, 0, 12", "0, 0, 144, 12", "5, 0, 2, 16", "20, 0, 144, 20"})
+    void bumpsAFeeByCpfp(int satPerVbyte, int target, int deadline, long paid) {
         Transaction parent = send(payment());
         BumpFeeRequest.Builder bump = BumpFeeRequest.newBuilder().setForce(true).setSatPerVbyte(10)
                 .setOutpoint(unconfirmed().getFirst().getOutpoint().toBuilder().clearTxidBytes());
@@ -225,9 +246,10 @@ class WalletApiIT {
                 .hasMessageContaining("more than 900 sat");
         assertThatThrownBy(() -> wallet.bumpFee(bump.clone().setSatPerVbyte(2).build()))
                 .hasMessageContaining("no less than 500 sat per 1000 weight units");
-        String status = wallet.bumpFee(bump.clearSatPerVbyte().setTargetConf(144).build()).getStatus();
+        String status = wallet.bumpFee(bump.setSatPerVbyte(satPerVbyte).setTargetConf(target).setDeadlineDelta(deadline)
+                .build()).getStatus();
 
-        assertThat(satPerVbyte(parent, listed(status.replaceAll(".* ", "")))).isEqualTo(12);
+        assertThat(satPerVbyte(parent, listed(status.replaceAll(".* ", "")))).isEqualTo(paid);
     }
 
     /** "bos chain-deposit" looks for a taproot account before it asks for such an address. */
@@ -272,6 +294,82 @@ class WalletApiIT {
                 .hasMessageStartingWith("FAILED_PRECONDITION: output unlock not allowed");
         assertThat(release(ID, utxo.getOutpoint())).isEqualTo("output " + text(utxo.getOutpoint()) + " released");
         assertThat(leases()).isEmpty();
+    }
+
+    @Test
+    void keepsALeaseWithoutExpiryOverARenewalAndARestart() {
+        var lease = LeaseOutputRequest.newBuilder().setId(ID).setOutpoint(largestUtxo().getOutpoint());
+
+        assertThat(wallet.leaseOutput(lease.clone().setNoExpiry(true).build()).getNoExpiry()).isTrue();
+        assertThat(wallet.leaseOutput(lease.setExpirationSeconds(1).build()).getNoExpiry()).isTrue();
+        assertThat(recovery().getRecoveryFinished()).as("the scan at the first start").isTrue();
+        client.close();
+        network.stop(hub);
+        hub = network.start("hub");
+        connect();
+
+        assertThat(leases()).singleElement().matches(UtxoLease::getNoExpiry);
+        assertThat(recovery()).isEqualTo(GetRecoveryInfoResponse.getDefaultInstance());
+        release(ID, lease.getOutpoint());
+    }
+
+    @Test
+    void endsALeaseWithoutExpiryWhenItsSpendIsBuried() {
+        FundPsbtResponse funded = wallet.fundPsbt(FundPsbtRequest.newBuilder().setPsbt(template()).setSatPerVbyte(2)
+                .setCustomLockId(ID).setInputLeaseNoExpiry(true).build());
+        assertThat(funded.getLockedUtxosList()).isEqualTo(leases()).singleElement().matches(UtxoLease::getNoExpiry);
+
+        network.publish(Bytes.wrap(finalized(funded.getFundedPsbt()).getRawFinalTx().toByteArray()));
+        network.mine(TestNetwork.DEPTH);
+
+        Await.until("the lease to end", () -> Await.get(hub.assembly().wallet().leases()).stream()
+                .noneMatch(lease -> lease.untilS() == Wallet.NO_EXPIRY));
+    }
+
+    /** Its payee may still publish it, so its request id does not pay again. */
+    @Test
+    void removesAPaymentOnlyOnceTheMempoolHasDroppedIt() {
+        long beforeSat = balance().getConfirmedBalance();
+        var once = lnhub.ops.hubrpc.SendCoinsRequest.newBuilder().setPayment(payment()).setRequestId("once").build();
+        String txid = listed(client.hub().sendCoins(once).getTxid()).getTxHash();
+        assertThatThrownBy(() -> remove(txid)).hasMessageContaining("the mempool has the transaction");
+        chain.mempoolMinimum(50_000);
+        chain.mempoolMinimum(0);
+
+        remove(txid);
+
+        assertThat(balance().getConfirmedBalance()).isEqualTo(beforeSat);
+        assertThatThrownBy(() -> remove(txid)).hasMessageStartingWith("NOT_FOUND");
+        assertThat(client.hub().sendCoins(once).getTxid()).isEqualTo(txid);
+        assertThat(chain.unconfirmed()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {lnhub.ops.lnrpc.AddressType.WITNESS_PUBKEY_HASH_VALUE,
+        lnhub.ops.lnrpc.AddressType.TAPROOT_PUBKEY_VALUE})
+    void signsAMessageWithAnAddress(int type) {
+        String address = lightning.newAddress(NewAddressRequest.newBuilder().setTypeValue(type).build()).getAddress();
+
+        var signed = VerifyMessageWithAddrRequest.newBuilder().setMsg(ID).setSignature(sign(address, ID));
+
+        assertThat(wallet.verifyMessageWithAddr(signed.setAddr(address).build()).getValid()).isTrue();
+        assertThat(wallet.verifyMessageWithAddr(signed.clone().setMsg(OTHER_ID).build()).getValid()).isFalse();
+        assertThat(wallet.verifyMessageWithAddr(signed.setAddr(PAYEE).build()).getValid()).isFalse();
+    }
+
+    @Test
+    void showsTheAccountsBalanceAndTheReserve() {
+        send(payment());
+        WalletBalanceResponse balance = balance();
+        var reserve = RequiredReserveRequest.newBuilder();
+
+        assertThat(balance.getAccountBalanceMap()).isEqualTo(Map.of("default", WalletAccountBalance.newBuilder()
+                .setConfirmedBalance(balance.getConfirmedBalance())
+                .setUnconfirmedBalance(balance.getUnconfirmedBalance()).build()));
+        assertThat(wallet.requiredReserve(reserve.build()).getRequiredReserve())
+                .isEqualTo(balance.getReservedBalanceAnchorChan());
+        assertThat(wallet.requiredReserve(reserve.setAdditionalPublicChannels(4).build()).getRequiredReserve())
+                .isEqualTo(4 * 2_160_000);
     }
 
     @Test
@@ -353,7 +451,8 @@ class WalletApiIT {
         network.stop(peer);
         lightning.closeChannel(CloseChannelRequest.newBuilder().setChannelPoint(channel).setForce(true).build()).next();
 
-        var bump = BumpForceCloseFeeRequest.newBuilder().setChanPoint(channel).setStartingFeerate(50);
+        var bump = BumpForceCloseFeeRequest.newBuilder().setChanPoint(channel).setDeadlineDelta(6)
+                .setStartingFeerate(50);
         assertThatThrownBy(() -> wallet.bumpForceCloseFee(bump.setBudget(900).build()))
                 .hasMessageContaining("cannot reach that feerate within 900 sat");
         wallet.bumpForceCloseFee(bump.setBudget(50_000).build());
@@ -406,6 +505,12 @@ class WalletApiIT {
                 row("the wallet has only that one",
                         () -> lightning.listUnspent(utxos.toBuilder().setAccount("x").build())),
                 row("must be 1 to 1008", () -> wallet.estimateFee(EstimateFeeRequest.getDefaultInstance())),
+                row("the address is not one of the wallet", () -> sign(PAYEE, ID)),
+                row("message must be 0 to 32768", () -> sign(PAYEE, ByteString.copyFrom(new byte[32_769]))),
+                row("signature: it must be 65 bytes", () -> wallet.verifyMessageWithAddr(
+                        VerifyMessageWithAddrRequest.newBuilder().setAddr(PAYEE).build())),
+                row("already confirmed", () -> remove(transactions(GetTransactionsRequest.newBuilder().setEndHeight(1))
+                        .getTransactions(0).getTxHash())),
                 row("end_height must be 0 or more, or -1",
                         () -> transactions(GetTransactionsRequest.newBuilder().setEndHeight(-2))),
                 row("INVALID_ARGUMENT: key_family 6 is refused",
@@ -440,8 +545,8 @@ class WalletApiIT {
                         () -> wallet.sendOutputs(dataOutput().addOutputs(TxOut.newBuilder().setValue(-1)).build())),
                 row("0 sat are free", () -> wallet.sendOutputs(dataOutput().setMinConfs(999).build())),
                 row("but not both", () -> wallet.bumpFee(bump.toBuilder().setTargetConf(6).build())),
-                row("deadline_delta is not supported",
-                        () -> wallet.bumpFee(bump.toBuilder().setDeadlineDelta(6).build())),
+                row("deadline_delta must be 0 to 1008",
+                        () -> wallet.bumpFee(bump.toBuilder().setDeadlineDelta(1_009).build())),
                 row("outpoint.txid_str must be 32 bytes", () -> wallet.bumpFee(BumpFeeRequest.getDefaultInstance())),
                 row("channel_point must name a funding transaction",
                         () -> wallet.bumpForceCloseFee(BumpForceCloseFeeRequest.getDefaultInstance())));
@@ -456,6 +561,9 @@ class WalletApiIT {
                 fund("0 sat are free", request -> request.setMinConfs(999)),
                 fund("coin_selection_strategy",
                         request -> request.setCoinSelectionStrategy(CoinSelectionStrategy.STRATEGY_RANDOM)),
+                fund("custom lock ID required", request -> request.setInputLeaseNoExpiry(true)),
+                fund("no-expiry cannot be combined with a duration", request -> request.setInputLeaseNoExpiry(true)
+                        .setCustomLockId(ID).setLockExpirationSeconds(5)),
                 fund("account", request -> request.setAccount("old")),
                 fund("custom_lock_id must be 32 bytes", request -> request.setCustomLockId(SHORT)),
                 fund("max_fee_ratio", request -> request.setMaxFeeRatio(Double.NaN)),
@@ -527,6 +635,23 @@ class WalletApiIT {
 
     private TransactionDetails transactions(GetTransactionsRequest.Builder request) {
         return lightning.getTransactions(request.build());
+    }
+
+    private void remove(String txid) {
+        wallet.removeTransaction(GetTransactionRequest.newBuilder().setTxid(txid).build());
+    }
+
+    private String sign(String address, ByteString message) {
+        return wallet.signMessageWithAddr(SignMessageWithAddrRequest.newBuilder().setAddr(address).setMsg(message)
+                .build()).getSignature();
+    }
+
+    private WalletBalanceResponse balance() {
+        return lightning.walletBalance(WalletBalanceRequest.getDefaultInstance());
+    }
+
+    private GetRecoveryInfoResponse recovery() {
+        return lightning.getRecoveryInfo(GetRecoveryInfoRequest.getDefaultInstance());
     }
 
     private List<Utxo> unconfirmed() {

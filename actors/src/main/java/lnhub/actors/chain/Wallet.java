@@ -2,11 +2,13 @@ package lnhub.actors.chain;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.sweep.SweepOrder;
+import lnhub.protocol.transactions.AddressSignature;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -26,6 +28,8 @@ public interface Wallet extends AutoCloseable {
      * candidate can use the UTXO. Claims get such a UTXO when the wallet has nothing else for them.
      */
     long UNTIL_SPLICED = 253_402_300_799L;
+    /** The end of a client's lease that lasts until it is released, or the UTXO is spent. Claims never get it. */
+    long NO_EXPIRY = UNTIL_SPLICED - 1;
 
     /** A fresh address to be paid at; never one that was handed out before. */
     CompletionStage<String> newAddress();
@@ -168,6 +172,27 @@ public interface Wallet extends AutoCloseable {
      */
     void feeReserve(LongSupplier sat);
 
+    /**
+     * Stops publishing a transaction that neither a block nor the mempool has, frees its inputs, and takes it and its
+     * descendants off the list. Its request id stays used, since anybody who has it can still publish it. Refused for
+     * the funding of a channel.
+     */
+    default CompletionStage<Void> remove(Bytes32 txid) {
+        return CompletableFuture.failedFuture(new IllegalArgumentException("only the seed's wallet removes"
+                + " transactions, and hub.chain.wallet is bitcoind"));
+    }
+
+    /** An {@link AddressSignature} by the key of one of the wallet's scripts. */
+    default CompletionStage<Bytes> signMessage(Bytes scriptPubkey, Bytes message) {
+        return CompletableFuture.failedFuture(new IllegalArgumentException("only the seed's wallet signs messages, and"
+                + " hub.chain.wallet is bitcoind"));
+    }
+
+    /** Empty unless the wallet had to scan the chain from its birth when it was opened. Does not wait for the scan. */
+    default CompletionStage<Optional<Recovery>> recovery() {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
     @Override
     void close();
 
@@ -180,6 +205,10 @@ public interface Wallet extends AutoCloseable {
      * @param feeReserveSat  of {@code confirmedSat}, what is kept for the fees of claims; more when that is less
      */
     record Balance(long confirmedSat, long unconfirmedSat, long lockedSat, long feeReserveSat) {
+    }
+
+    /** @param height of the last block that was scanned */
+    record Recovery(int fromHeight, int height, boolean finished) {
     }
 
     /** One of our unspent outputs. @param locked whether it is promised to something */

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.FreeUtxos;
@@ -34,6 +35,8 @@ public final class PsbtCalls {
     public static final int USUAL_LEASE_S = 600;
     /** A leased UTXO does not pay for force closes, so a lease is short. */
     private static final int LONGEST_LEASE_S = 3_600;
+    /** Half of what the wallet can lease: payments, batches and splices need leases too. */
+    private static final int MAX_UNEXPIRING = 1_000;
     /** Each time somebody else has got one of the coins first. */
     private static final int MOST_ATTEMPTS = 20;
 
@@ -114,21 +117,70 @@ public final class PsbtCalls {
 
     // --- coins for programs ---
 
-    /** @return the expiry, in seconds since 1970 */
+    /** @return the expiry, in seconds since 1970. Renewing a lease without expiry leaves it so */
     public CompletionStage<Long> lease(Bytes32 name, OutPoint coin, long seconds) {
         Refusals.check(!name.equals(Bytes32.ZEROES), "id must be 32 random bytes");
         long untilS = until(seconds);
-        return Refusals.ofWallet(wallet().utxos()).thenCompose(coins -> {
+        return held(name, coin).thenCompose(held -> {
+            if (held.filter(lease -> lease.untilS() >= Wallet.NO_EXPIRY).isPresent()) {
+                return CompletableFuture.completedStage(held.get().untilS());
+            }
+            return take(name, List.of(coin), untilS).thenApply(_ -> untilS);
+        });
+    }
+
+    /** Until it is released or spent. A lease that the name had before stays if this is refused. */
+    public CompletionStage<Long> leaseWithoutExpiry(Bytes32 name, OutPoint coin) {
+        return held(name, coin).thenCompose(held -> lease(name, coin, USUAL_LEASE_S).thenCompose(untilS ->
+                untilS >= Wallet.NO_EXPIRY ? CompletableFuture.completedStage(untilS)
+                        : undoneBy(dropExpiry(name, List.of(coin)), () -> held.isPresent()
+                                ? wallet().lease(name, List.of(coin), held.get().untilS())
+                                : wallet().endLease(name, List.of(coin))).thenApply(_ -> Wallet.NO_EXPIRY)));
+    }
+
+    /** The name's lease of a UTXO. Refused if the wallet has no such UTXO. */
+    private CompletionStage<Optional<Wallet.Lease>> held(Bytes32 name, OutPoint coin) {
+        return Refusals.ofWallet(wallet().utxos().thenCombine(wallet().leases(), (coins, leases) -> {
             if (coins.stream().noneMatch(known -> known.output().outPoint().equals(coin))) {
                 throw Refusals.notFound("unknown output");
             }
-            return Refusals.ofWallet(wallet().lease(name, List.of(coin), untilS));
-        }).thenApply(taken -> {
+            return leases.stream().filter(lease -> lease.name().equals(name) && lease.coin().equals(coin)).findFirst();
+        }));
+    }
+
+    private CompletionStage<Void> take(Bytes32 name, List<OutPoint> coins, long untilS) {
+        return Refusals.ofWallet(wallet().lease(name, coins, untilS)).thenAccept(taken -> {
             if (!taken.isEmpty()) {
                 throw Refusals.precondition("output already locked, or not confirmed yet");
             }
-            return untilS;
         });
+    }
+
+    /**
+     * For UTXOs that are leased already: the balance lacks them, also for a request that races with this one, and a
+     * crash in between leaves a lease that expires. Change does not count, since the spend may never be published.
+     */
+    private CompletionStage<Void> dropExpiry(Bytes32 name, List<OutPoint> leased) {
+        return new AwakeChannels(services).counted().thenCompose(_ -> Refusals.ofWallet(
+                FreeUtxos.forReserve(wallet()).thenCombine(wallet().leases(), (left, leases) -> {
+                    if (left.confirmedSat() < left.feeReserveSat()) {
+                        throw Refusals.precondition("a lease without expiry would leave " + left.confirmedSat()
+                                + " sat of the anchor reserve of " + left.feeReserveSat() + " sat: deposit more, or"
+                                + " lease for a limited time");
+                    }
+                    return leases.stream().filter(lease -> lease.untilS() == Wallet.NO_EXPIRY).count();
+                }))).thenCompose(unexpiring -> {
+                    if (unexpiring + leased.size() > MAX_UNEXPIRING) {
+                        throw Refusals.precondition("at most " + MAX_UNEXPIRING + " UTXOs can be leased without expiry,"
+                                + " and " + unexpiring + " are: release some");
+                    }
+                    return take(name, leased, Wallet.NO_EXPIRY);
+                });
+    }
+
+    private static <T> CompletionStage<T> undoneBy(CompletionStage<T> attempt, Supplier<CompletionStage<?>> undo) {
+        return attempt.exceptionallyCompose(failure -> undo.get().handle((_, _) -> null)
+                .thenCompose(_ -> CompletableFuture.failedFuture(StageFailure.cause(failure))));
     }
 
     public CompletionStage<Void> endLease(Bytes32 name, OutPoint coin) {
@@ -161,6 +213,16 @@ public final class PsbtCalls {
         return last.getAndSet(chosen).thenCompose(before -> counted)
                 .thenCompose(all -> attempt(request, template, untilS, new HashSet<>(), MOST_ATTEMPTS))
                 .whenComplete((funded, failure) -> chosen.complete(null));
+    }
+
+    /** The same, and the inputs that it adds are leased as by {@link #leaseWithoutExpiry}. */
+    public CompletionStage<Funded> fundWithoutExpiry(Fund request) {
+        return fund(request).thenCompose(funded -> funded.leased.isEmpty() ? CompletableFuture.completedStage(funded)
+                : undoneBy(dropExpiry(request.name, funded.outPoints()),
+                        () -> wallet().endLease(request.name, funded.outPoints()))
+                        .thenApply(_ -> new Funded(funded.psbt, funded.change, funded.leased.stream().map(each ->
+                                new Leased(new Wallet.Lease(request.name, each.utxo.outPoint(), Wallet.NO_EXPIRY),
+                                        each.utxo)).toList())));
     }
 
     /** @param taken coins that looked free and are not */
@@ -196,10 +258,8 @@ public final class PsbtCalls {
     /** Once more when the coins are leased: until then another payment may have counted on them for the reserve. */
     private CompletionStage<Void> reserveIsLeft(Bytes32 name, PsbtTemplate.Plan plan) {
         long leasedSat = plan.coins().stream().mapToLong(Unspent::amountSat).sum();
-        return purse().thenAccept(now -> requireReserve(plan, now, leasedSat)).exceptionallyCompose(failure ->
-                wallet().endLease(name, plan.coins().stream().map(Unspent::outPoint).toList())
-                        .handle((free, late) -> null)
-                        .thenCompose(free -> CompletableFuture.failedFuture(StageFailure.cause(failure))));
+        return undoneBy(purse().thenAccept(now -> requireReserve(plan, now, leasedSat)),
+                () -> wallet().endLease(name, plan.coins().stream().map(Unspent::outPoint).toList()));
     }
 
     /**

@@ -514,6 +514,11 @@ public final class NodeActors {
         peerStorage.start(backups, recover);
     }
 
+    /** The anchor reserve if there were so many channels more. */
+    public long feeReserveSat(int moreChannels) {
+        return outside.feeReserve().sat(directory, moreChannels);
+    }
+
     /** For the rest see {@link ApiServices}. */
     public ApiServices apiServices(NodeFacts facts, Supplier<Bytes> keptBackup, Supplier<CompletionStage<Void>> stop) {
         return new ApiServices(system, facts, tables,

@@ -182,4 +182,12 @@ public record TransactionCalls(ApiServices services, FundingAddresses addresses)
             return null;
         });
     }
+
+    /** See {@link Wallet#remove}. */
+    public CompletionStage<Void> remove(Bytes32 txid) {
+        WalletQueries.requireWalletTools(services);
+        return services.tables().ask(() -> TransactionQueries.listed(services).height(txid).orElseThrow(() ->
+                        Refusals.notFound("the wallet has no transaction " + txid.reversed())))
+                .thenCompose(_ -> Refusals.ofWallet(services.chain().wallet().remove(txid)));
+    }
 }

@@ -4,9 +4,9 @@ import akka.actor.Address;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.api.WalletBalance;
-import lnhub.actors.chain.ChainView;
 import lnhub.actors.chain.FreeUtxos;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
@@ -14,24 +14,25 @@ import lnhub.actors.forward.NodeChannels;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.Refusals;
 import lnhub.actors.services.SpendingCost;
+import lnhub.persistence.kryo.AkkaKryoSerializer;
+import lnhub.persistence.kryo.Capability;
 import lnhub.protocol.sweep.SweepPromise;
 import lnhub.protocol.sweep.UtxoWorth;
 import lnhub.protocol.transactions.Taproot;
 import lnhub.protocol.transactions.UnsignedTransaction;
+import lnhub.protocol.units.Bytes;
 
 /** The wallet's addresses, balance and UTXOs. */
 public record WalletQueries(ApiServices services) {
     private static final int MAX_OUTPUTS = 1_000;
+    /** It must fit into one message between processes. */
+    private static final int MAX_MESSAGE_BYTES = 32_768;
 
     /** @param internal whether it has change, or what a channel has paid */
     public record Address(String address, boolean taproot, boolean internal, long balanceSat) {
     }
 
     public record FeeEstimate(long feeSat, List<Unspent> inputs) {
-    }
-
-    public ChainView chain() {
-        return services.chain().view();
     }
 
     /** An address is handed out even if it cannot be added to the list: the wallet has stored it. */
@@ -96,8 +97,7 @@ public record WalletQueries(ApiServices services) {
         Refusals.within("the number of outputs", amountsSat.size(), 1, MAX_OUTPUTS);
         amountsSat.values().forEach(sat ->
                 Refusals.within("the amount in satoshi", sat, 1, UnsignedTransaction.MAX_MONEY_SAT));
-        List<Integer> scripts = amountsSat.keySet().stream().map(address ->
-                Refusals.read("address", address, services.chain().wallet()::scriptOf).length()).toList();
+        List<Integer> scripts = amountsSat.keySet().stream().map(address -> script(address).length()).toList();
         SpendingCost cost = new SpendingCost(scripts, amountsSat.values().stream().mapToLong(Long::longValue).sum(),
                 feeratePerKw);
         return utxos().thenApply(utxos -> {
@@ -105,5 +105,33 @@ public record WalletQueries(ApiServices services) {
                     .filter(utxo -> utxo.confirmations() >= leastConfirmations).toList());
             return new FeeEstimate(cost.feeWithChangeSat(inputs), inputs);
         });
+    }
+
+    /** From 0 to 1, which it is only once the scan has finished; empty if the wallet is not being recovered. */
+    public CompletionStage<Optional<Double>> recoveryProgress() {
+        requireWalletTools(services);
+        return Refusals.ofWallet(services.chain().wallet().recovery()).thenApply(found -> found.map(scan -> {
+            double scanned = Math.max(0, scan.height() - scan.fromHeight() + 1);
+            return scan.finished() ? 1
+                    : scanned / (scanned + Math.max(1, services.chain().view().height() - scan.height()));
+        }));
+    }
+
+    public CompletionStage<Bytes> signMessage(String address, Bytes message) {
+        Refusals.within("the length of the message", message.length(), 0, MAX_MESSAGE_BYTES);
+        requireWalletTools(services);
+        return Refusals.ofWallet(services.chain().wallet().signMessage(script(address), message));
+    }
+
+    public Bytes script(String address) {
+        return Refusals.read("address", address, services.chain().wallet()::scriptOf);
+    }
+
+    /** The wallet may be open in a process of the previous release, which could not read the request. */
+    static void requireWalletTools(ApiServices services) {
+        if (!AkkaKryoSerializer.registry(services.system()).clusterVersion().allows(Capability.WALLET_TOOLS)) {
+            throw Refusals.precondition("this call needs cluster version " + Capability.WALLET_TOOLS.clusterVersion()
+                    + ": upgrade all processes, and commit it");
+        }
     }
 }

@@ -217,6 +217,22 @@ public final class SharedWallet implements Wallet {
         return done(new WalletRequest.Pay(name, transaction));
     }
 
+    @Override
+    public CompletionStage<Void> remove(Bytes32 txid) {
+        return done(new WalletRequest.Remove(txid));
+    }
+
+    @Override
+    public CompletionStage<Bytes> signMessage(Bytes scriptPubkey, Bytes message) {
+        return one(new WalletRequest.SignMessage(scriptPubkey, message), WalletAnswer.Signed.class,
+                WalletAnswer.Signed::transaction);
+    }
+
+    @Override
+    public CompletionStage<Optional<Recovery>> recovery() {
+        return one(new WalletRequest.GetRecovery(), WalletAnswer.Recovering.class, WalletAnswer.Recovering::recovery);
+    }
+
     /** Of the wallet while this process owns it: each process says what it knows of. */
     @Override
     public void feeReserve(LongSupplier sat) {

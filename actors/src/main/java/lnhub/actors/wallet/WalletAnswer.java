@@ -2,6 +2,7 @@ package lnhub.actors.wallet;
 
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.InsufficientFunds;
 import lnhub.actors.chain.Wallet;
@@ -46,6 +47,9 @@ sealed interface WalletAnswer {
     }
 
     record Leases(List<Wallet.Lease> items, boolean last) implements WalletAnswer {
+    }
+
+    record Recovering(Optional<Wallet.Recovery> recovery) implements WalletAnswer {
     }
 
     /** A failure, by its kind. */

@@ -54,6 +54,11 @@ final class WalletCall {
                     .thenApply(leases -> parts(leases, lease -> 0, WalletAnswer.Leases::new));
             case WalletRequest.Keep keep -> done(wallet.keep(keep.name(), keep.transaction()));
             case WalletRequest.Pay pay -> done(wallet.pay(pay.name(), pay.transaction()));
+            case WalletRequest.Remove remove -> done(wallet.remove(remove.txid()));
+            case WalletRequest.SignMessage sign -> wallet.signMessage(sign.scriptPubkey(), sign.message())
+                    .thenApply(WalletAnswer.Signed::new).thenApply(List::of);
+            case WalletRequest.GetRecovery _ ->
+                    wallet.recovery().thenApply(WalletAnswer.Recovering::new).thenApply(List::of);
         };
     }
 

@@ -3,6 +3,7 @@ package lnhub.actors.wallet;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.persistence.kryo.Capability;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.sweep.Estimates;
@@ -15,7 +16,17 @@ public final class WalletRegistrations {
 
     public static void register(KryoRegistry.Builder table) {
         table.with(WalletRegistrations::requests).with(WalletRegistrations::answers)
-                .with(WalletRegistrations::values).with(WalletRegistrations::leases).with(WalletRegistrations::sweeps);
+                .with(WalletRegistrations::values).with(WalletRegistrations::leases).with(WalletRegistrations::sweeps)
+                .with(WalletRegistrations::tools);
+    }
+
+    private static void tools(KryoRegistry.Builder table) {
+        int version = Capability.WALLET_TOOLS.clusterVersion();
+        table.register(1081, WalletRequest.Remove.class, 1).since(version, WalletRequest.Remove.class);
+        table.register(1082, WalletRequest.SignMessage.class, 1).since(version, WalletRequest.SignMessage.class);
+        table.register(1083, WalletRequest.GetRecovery.class, 1).since(version, WalletRequest.GetRecovery.class);
+        table.register(1084, WalletAnswer.Recovering.class, 1).since(version, WalletAnswer.Recovering.class);
+        table.register(1085, Wallet.Recovery.class, 1).since(version, Wallet.Recovery.class);
     }
 
     /** 729, 731, 741, 912 and 940 are retired. */

@@ -70,6 +70,15 @@ sealed interface WalletRequest {
     record Pay(Bytes32 name, Wallet.FundedTransaction transaction) implements WalletRequest {
     }
 
+    record Remove(Bytes32 txid) implements WalletRequest {
+    }
+
+    record SignMessage(Bytes scriptPubkey, Bytes message) implements WalletRequest {
+    }
+
+    record GetRecovery() implements WalletRequest {
+    }
+
     /** Whether coins are locked for a transaction that only the asker can publish, or give back. */
     default boolean isFunding() {
         return this instanceof Fund || this instanceof FundFrom;
@@ -102,6 +111,7 @@ sealed interface WalletRequest {
             case GetLeases get -> true;
             case Keep keep -> true;
             case Pay pay -> true;
+            case Remove _, SignMessage _, GetRecovery _ -> true;
         };
     }
 }

@@ -188,6 +188,22 @@ class PsbtCallsTest {
         TestHub.get(psbts.fund(fund(pay(50_000))));
     }
 
+    @Test
+    void aLeaseWithoutExpiryLeavesTheReserve() throws Exception {
+        hub.wallet.feeReserveSat = 70_000;
+        OutPoint large = TestStates.funding(2);
+        String why = "would leave 60000 sat of the anchor reserve of 70000 sat";
+
+        assertRefused(Code.FAILED_PRECONDITION, why, () -> psbts.leaseWithoutExpiry(NAME, large));
+        assertRefused(Code.FAILED_PRECONDITION, why, () -> psbts.fundWithoutExpiry(fund(pay(5_000, large))));
+        assertThat(hub.wallet.leases).isEmpty();
+        TestHub.get(psbts.lease(NAME, large, 60));
+        assertRefused(Code.FAILED_PRECONDITION, why, () -> psbts.leaseWithoutExpiry(NAME, large));
+        assertThat(TestHub.get(psbts.leases())).containsExactly(leased(2, 100_000, 60));
+        TestHub.get(psbts.endLease(NAME, large));
+        assertThat(TestHub.get(psbts.leaseWithoutExpiry(NAME, TestStates.funding(1)))).isEqualTo(Wallet.NO_EXPIRY);
+    }
+
     /** The wallet lets that one go: the coin that stands for its reserve is not leased yet. */
     @Test
     void theReserveStaysWhenAnotherPaymentIsMadeWhileCoinsAreChosen() {

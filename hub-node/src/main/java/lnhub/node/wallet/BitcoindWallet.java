@@ -148,6 +148,11 @@ public final class BitcoindWallet implements Wallet, FeeUtxos {
         Tip tip = await(chain.tip());
         locks.forgetStranded(chain, tip.height());
         spends.abandonLostClaims(tip);
+        for (Lease lease : reservedCoins.leased().unexpiring()) {
+            if (await(chain.unspentOutput(lease.coin())).isEmpty()) {
+                reservedCoins.leased().forget(lease);
+            }
+        }
         locks.setAnew();
         lost.forEach(this::publishAgain);
     }

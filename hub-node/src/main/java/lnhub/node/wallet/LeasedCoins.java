@@ -49,6 +49,16 @@ final class LeasedCoins {
                 .collect(Collectors.toSet());
     }
 
+    /** Those without expiry. Nothing else ends them once they are spent. */
+    List<Lease> unexpiring() {
+        return leases.values().stream().filter(lease -> lease.untilS() == Wallet.NO_EXPIRY).toList();
+    }
+
+    /** Stored with the next change. */
+    void forget(Lease lease) {
+        leases.remove(lease.coin(), lease);
+    }
+
     boolean has(Bytes32 name, OutPoint coin) {
         Lease lease = leases.get(coin);
         return lease != null && lease.name().equals(name) && !isOver(lease);

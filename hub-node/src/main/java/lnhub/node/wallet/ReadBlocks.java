@@ -37,6 +37,10 @@ final class ReadBlocks {
         return Optional.ofNullable(recent.peekLast());
     }
 
+    Optional<Integer> recoveringFrom() {
+        return pass.filter(unfinished -> unfinished.after().isEmpty()).map(Pass::fromHeight);
+    }
+
     /** @param coinsAt all that there were when the chain had a height */
     WalletState.Own toStore(IntFunction<List<WalletState.Coin>> coinsAt) {
         return new WalletState.Own(keys.next(Branch.EXTERNAL), keys.nextChange(), keys.next(Branch.CLOSING), behind,

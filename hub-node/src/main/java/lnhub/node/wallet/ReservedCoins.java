@@ -226,11 +226,18 @@ final class ReservedCoins {
         return funded.values().removeIf(which);
     }
 
-    /** Its request stays known as paid. */
+    /** Frees its coins. Its request stays known as paid. @return whether it was there */
+    boolean abandon(Funded entry) {
+        boolean known = funded.remove(entry.tx().txid(), entry);
+        if (known) {
+            saveOr(() -> funded.put(entry.tx().txid(), entry));
+        }
+        return known;
+    }
+
     void forgetStranded(Funded entry) {
         Bytes32 txid = entry.tx().txid();
-        if (funded.remove(txid, entry)) {
-            saveOr(() -> funded.put(txid, entry));
+        if (abandon(entry)) {
             LOG.warn("transaction {} is given up and its coins are free: one of them is gone for good."
                     + " Its request id still finds it: see whether a block has it", txid.reversed());
         }

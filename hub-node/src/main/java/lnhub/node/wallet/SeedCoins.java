@@ -16,6 +16,7 @@ import lnhub.actors.chain.Block;
 import lnhub.actors.chain.ChosenCoins;
 import lnhub.actors.chain.Tip;
 import lnhub.actors.chain.Unspent;
+import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.Balance;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.chain.Wallet.Lease;
@@ -23,6 +24,7 @@ import lnhub.node.wallet.WalletKeys.Branch;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.transactions.AddressSignature;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
@@ -88,6 +90,11 @@ final class SeedCoins {
         return blocks.last();
     }
 
+    /** The first block of a scan from the wallet's birth that is under way. */
+    synchronized Optional<Integer> recoveringFrom() {
+        return blocks.recoveringFrom();
+    }
+
     private WalletState.Own own() {
         return blocks.toStore(height -> ledger.confirmedAt(height).stream().map(coin ->
                 new WalletState.Coin(coin.outPoint(), coin.output(), coin.height(), coin.coinbase())).toList());
@@ -115,6 +122,9 @@ final class SeedCoins {
         blocks.remember(block.tip());
         List<WalletState.Funded> buried = reservedCoins.funded().stream().filter(this::isBuried).toList();
         buried.forEach(entry -> reservedCoins.bury(entry, ledger.isConfirmed(entry.tx().txid())));
+        reservedCoins.leased().unexpiring().stream()
+                .filter(lease -> isBuried(lease.coin()) || caughtUp && ledger.own(lease.coin()).isEmpty())
+                .forEach(reservedCoins.leased()::forget);
         if (!buried.isEmpty() || taken != taken() || tipHeight % KEEP_EVERY == 0) {
             ledger.prune(tipHeight, txid -> reservedCoins.funded(txid).isPresent());
             reservedCoins.save();
@@ -161,8 +171,11 @@ final class SeedCoins {
     }
 
     private boolean isBuried(WalletState.Funded entry) {
-        return entry.tx().inputs().stream().map(input -> ledger.spentAt(input.outPoint()))
-                .anyMatch(height -> height.isPresent() && tipHeight - height.get() + 1 >= ReservedCoins.BURIED);
+        return ReservedCoins.inputs(entry).stream().anyMatch(this::isBuried);
+    }
+
+    private boolean isBuried(OutPoint spent) {
+        return ledger.spentAt(spent).filter(height -> tipHeight - height + 1 >= ReservedCoins.BURIED).isPresent();
     }
 
     /** In a block, and not spent in one. */
@@ -341,6 +354,24 @@ final class SeedCoins {
     synchronized void forget(Bytes32 txid) {
         reservedCoins.remove(txid); // first: a successor may publish it, and then it stays in the list
         ledger.forget(txid);
+    }
+
+    /** See {@link Wallet#remove}. The caller has asked the mempool. */
+    synchronized void remove(Bytes32 txid) {
+        Optional<WalletState.Funded> entry = reservedCoins.funded(txid);
+        if (ledger.isConfirmed(txid) || listener.isMined(txid)) {
+            throw new IllegalArgumentException("the transaction is already confirmed, and cannot be removed");
+        }
+        if (entry.filter(funded -> !funded.isPublishedByWallet()).isPresent()) {
+            throw new IllegalArgumentException("the transaction funds a channel, which may still publish it");
+        }
+        entry.ifPresent(reservedCoins::abandon);
+        ledger.remove(txid, child -> reservedCoins.funded(child).isPresent());
+    }
+
+    synchronized Bytes signMessage(Bytes script, Bytes message) {
+        return AddressSignature.sign(message, keys.internalKey(keys.path(script).orElseThrow(() ->
+                new IllegalArgumentException("the address is not one of the wallet"))));
     }
 
     /** A transaction that a mempool or a block has had, or that the wallet publishes. */

@@ -1,5 +1,6 @@
 package lnhub.node.wallet;
 
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -10,6 +11,8 @@ import lnhub.actors.chain.BlockListener;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.Subscription;
+import lnhub.actors.chain.Tip;
+import lnhub.actors.chain.Wallet.Recovery;
 import lnhub.actors.wallet.Sweeper;
 import lnhub.protocol.claims.ChainTransaction;
 import org.slf4j.Logger;
@@ -28,6 +31,8 @@ final class SeedFollower implements BlockListener {
     private final CompletableFuture<Void> ready;
     /** Not asked of {@link #ready}, which another thread completes: a block in between would begin an endless pass. */
     private volatile boolean caughtUp;
+    private volatile Optional<Integer> recoveringFrom = Optional.empty();
+    private volatile int height;
     private Subscription subscription;
     private boolean closed;
 
@@ -41,8 +46,21 @@ final class SeedFollower implements BlockListener {
     }
 
     synchronized void start(IntSupplier birthHeight) {
-        subscription = coins.lastRead().map(last -> chain.resume(last, this))
-                .orElseGet(() -> chain.subscribe(birthHeight.getAsInt(), this));
+        Optional<Tip> last = coins.lastRead();
+        if (last.isPresent()) {
+            height = last.get().height();
+            recoveringFrom = coins.recoveringFrom();
+            subscription = chain.resume(last.get(), this);
+        } else {
+            int birth = birthHeight.getAsInt();
+            height = birth - 1;
+            recoveringFrom = Optional.of(birth);
+            subscription = chain.subscribe(birth, this);
+        }
+    }
+
+    Optional<Recovery> recovery() {
+        return recoveringFrom.map(from -> new Recovery(from, height, caughtUp));
     }
 
     private synchronized void readAgain(int fromHeight) {
@@ -57,6 +75,7 @@ final class SeedFollower implements BlockListener {
     @Override
     public CompletionStage<?> connected(Block block) {
         coins.connect(block, caughtUp);
+        height = block.height();
         if (caughtUp) {
             sweeper.newBlock();
             mempool.lookForLost();
@@ -75,8 +94,8 @@ final class SeedFollower implements BlockListener {
         LOG.info("an address was paid that the wallet has no record of: it reads the last {} blocks once more",
                 LAG_BLOCKS);
         CompletionStage<Void> read = CompletableFuture.completedFuture(null);
-        for (int height : IntStream.rangeClosed(Math.max(0, tipHeight - LAG_BLOCKS), tipHeight).toArray()) {
-            read = read.thenCompose(before -> chain.block(height)).thenAccept(old -> old.ifPresent(coins::readAgain));
+        for (int old : IntStream.rangeClosed(Math.max(0, tipHeight - LAG_BLOCKS), tipHeight).toArray()) {
+            read = read.thenCompose(before -> chain.block(old)).thenAccept(block -> block.ifPresent(coins::readAgain));
         }
         return read.thenRun(() -> coins.readAgainFor(addresses)).exceptionally(failure -> {
             LOG.warn("the wallet could not read the last blocks once more: {}", failure.getMessage());

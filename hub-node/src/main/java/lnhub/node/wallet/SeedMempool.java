@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.Published;
+import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
@@ -84,6 +85,17 @@ final class SeedMempool {
             if (so) {
                 coins.forget(txid);
             }
+        });
+    }
+
+    /** See {@link Wallet#remove}. */
+    CompletionStage<Void> remove(Bytes32 txid) {
+        return chain.unmined(txid).thenAccept(entry -> {
+            if (entry.isPresent() || unanswered.contains(txid)) {
+                throw new IllegalArgumentException("the mempool has the transaction, so it can confirm and its inputs"
+                        + " are not free");
+            }
+            coins.remove(txid);
         });
     }
 

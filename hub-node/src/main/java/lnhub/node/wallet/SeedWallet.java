@@ -346,6 +346,21 @@ public final class SeedWallet implements Wallet, FeeUtxos {
     }
 
     @Override
+    public CompletionStage<Void> remove(Bytes32 txid) {
+        return ready.thenCompose(synced -> mempool.remove(txid));
+    }
+
+    @Override
+    public CompletionStage<Bytes> signMessage(Bytes scriptPubkey, Bytes message) {
+        return ready.thenApply(synced -> coins.signMessage(scriptPubkey, message));
+    }
+
+    @Override
+    public CompletionStage<Optional<Recovery>> recovery() {
+        return CompletableFuture.completedFuture(follower.recovery());
+    }
+
+    @Override
     public void feeReserve(LongSupplier sat) {
         coins.feeReserve(sat);
     }

@@ -164,8 +164,12 @@ final class WalletKeys {
     }
 
     PrivateKey privateKey(Path path) {
-        return path.taproot ? Taproot.outputKey(child(taproot.orElseThrow(), path.index).key)
-                : child(branches[path.branch.ordinal()], path.index).key;
+        return path.taproot ? Taproot.outputKey(internalKey(path)) : internalKey(path);
+    }
+
+    /** For taproot, the key before its tweak. */
+    PrivateKey internalKey(Path path) {
+        return child(path.taproot ? taproot.orElseThrow() : branches[path.branch.ordinal()], path.index).key;
     }
 
     Bytes takeTaproot() {

@@ -252,6 +252,14 @@ final class WalletLedger {
         entry(txid).filter(entry -> entry.state == State.WAITING).ifPresent(entry -> move(entry, State.GONE, 0));
     }
 
+    /** Takes an unconfirmed one off the list, with its descendants. @param kept as for {@link #prune} */
+    void remove(Bytes32 txid, Predicate<Bytes32> kept) {
+        entry(txid).ifPresentOrElse(entry -> {
+            leave(entry);
+            strike(entry, kept);
+        }, () -> listener.gone(txid));
+    }
+
     /**
      * Drops what no longer matters: payments that a buried rival excludes, and what was mined long ago with its coins.
      *

@@ -2,7 +2,6 @@ package lnhub.ops.api;
 
 import java.util.OptionalInt;
 import lnhub.actors.chain.ChainView;
-import lnhub.actors.rpc.WalletQueries;
 import lnhub.actors.services.ChosenFeerate;
 import lnhub.actors.services.Refusals;
 
@@ -15,10 +14,6 @@ public final class Feerates {
 
     public Feerates(ChainView chain) {
         this.chain = chain;
-    }
-
-    public Feerates(WalletQueries wallet) {
-        this(wallet.chain());
     }
 
     public int within(int blocks) {

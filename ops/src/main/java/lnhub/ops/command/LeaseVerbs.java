@@ -23,11 +23,13 @@ final class LeaseVerbs {
         private String id;
         @Option(names = "--expiry", paramLabel = "SECONDS", description = "at most 3600 (default: 600)")
         private long expiry;
+        @Option(names = "--no_expiry", description = "until it is released or spent")
+        private boolean noExpiry;
 
         @Override
         int ask(NodeClient node) {
             return print(node.walletKit().leaseOutput(LeaseOutputRequest.newBuilder().setId(bytes("--lockid", id))
-                    .setOutpoint(coin(outpoint)).setExpirationSeconds(expiry).build()));
+                    .setOutpoint(coin(outpoint)).setExpirationSeconds(expiry).setNoExpiry(noExpiry).build()));
         }
     }
 

@@ -8,6 +8,7 @@ import lnhub.ops.lnrpc.OutPoint;
 import lnhub.ops.lnrpc.SendManyRequest;
 import lnhub.ops.walletrpc.BumpFeeRequest;
 import lnhub.ops.walletrpc.BumpForceCloseFeeRequest;
+import lnhub.ops.walletrpc.GetTransactionRequest;
 import lnhub.ops.walletrpc.LabelTransactionRequest;
 import lnhub.ops.walletrpc.Transaction;
 import picocli.CommandLine.Command;
@@ -83,6 +84,17 @@ final class TransactionVerbs {
         }
     }
 
+    @Command(name = "removetx", description = "Give up a transaction that neither a block nor the mempool has.")
+    static final class RemoveTx extends Verb {
+        @Parameters(paramLabel = "TXID")
+        private String txid;
+
+        @Override
+        int ask(NodeClient node) {
+            return print(node.walletKit().removeTransaction(GetTransactionRequest.newBuilder().setTxid(txid).build()));
+        }
+    }
+
     @Command(name = "bumpfee", description = "Let a transaction that pays the wallet confirm sooner.")
     static final class BumpFee extends Verb {
         @Parameters(paramLabel = "TXID:INDEX", description = "what it pays the wallet; its change will do")
@@ -91,6 +103,8 @@ final class TransactionVerbs {
         private long satPerVbyte;
         @Option(names = "--conf_target", paramLabel = "BLOCKS", description = "within so many, instead of a fee rate")
         private int target;
+        @Option(names = "--deadline_delta", paramLabel = "BLOCKS", description = "pay at least the estimate for it")
+        private int deadline;
         @Option(names = "--budget", paramLabel = "SAT", description = "what it may cost (default: half of the output)")
         private long budget;
         @Option(names = {"--immediate", "--force"}, description = "as in lncli; the fee is always raised at once")
@@ -101,7 +115,8 @@ final class TransactionVerbs {
             ChannelPoint coin = channelPoint(outpoint);
             return print(node.walletKit().bumpFee(BumpFeeRequest.newBuilder().setOutpoint(OutPoint.newBuilder()
                     .setTxidStr(coin.getFundingTxidStr()).setOutputIndex(coin.getOutputIndex()))
-                    .setSatPerVbyte(satPerVbyte).setTargetConf(target).setBudget(budget).build()));
+                    .setSatPerVbyte(satPerVbyte).setTargetConf(target).setDeadlineDelta(deadline)
+                    .setBudget(budget).build()));
         }
     }
 
@@ -113,6 +128,8 @@ final class TransactionVerbs {
         private long satPerVbyte;
         @Option(names = "--conf_target", paramLabel = "BLOCKS", description = "within so many, instead of a fee rate")
         private int target;
+        @Option(names = "--deadline_delta", paramLabel = "BLOCKS", description = "pay at least the estimate for it")
+        private int deadline;
         @Option(names = "--budget", paramLabel = "SAT", required = true, description = "what it may cost")
         private long budget;
         @Option(names = {"--immediate", "--force"}, description = "as in lncli; the fee is always raised at once")
@@ -122,7 +139,7 @@ final class TransactionVerbs {
         int ask(NodeClient node) {
             return print(node.walletKit().bumpForceCloseFee(BumpForceCloseFeeRequest.newBuilder()
                     .setChanPoint(channelPoint(channel)).setStartingFeerate(satPerVbyte).setTargetConf(target)
-                    .setBudget(budget).build()));
+                    .setDeadlineDelta(deadline).setBudget(budget).build()));
         }
     }
 }

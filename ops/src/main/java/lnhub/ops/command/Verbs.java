@@ -50,6 +50,7 @@ public final class Verbs {
                 new MissionControlVerbs.ImportMc(), new MissionControlVerbs.GetMcCfg(),
                 new MissionControlVerbs.SetMcCfg(),
                 new WalletVerbs.ListUnspent(), new WalletVerbs.ListChainTxns(), new WalletVerbs.Wallet(),
+                new WalletVerbs.GetRecoveryInfo(),
                 new PeersVerbs.Peers(), new WatchtowerVerbs.Client(),
                 new NodeVerbs.Stats(), new NodeVerbs.DebugLevel(), new NodeVerbs.Stop());
     }

@@ -1,5 +1,7 @@
 package lnhub.ops.command;
 
+import com.google.protobuf.ByteString;
+import lnhub.ops.lnrpc.GetRecoveryInfoRequest;
 import lnhub.ops.lnrpc.GetTransactionsRequest;
 import lnhub.ops.lnrpc.ListUnspentRequest;
 import lnhub.ops.walletrpc.EstimateFeeRequest;
@@ -8,6 +10,9 @@ import lnhub.ops.walletrpc.ListAccountsRequest;
 import lnhub.ops.walletrpc.ListAddressesRequest;
 import lnhub.ops.walletrpc.ListSweepsRequest;
 import lnhub.ops.walletrpc.PendingSweepsRequest;
+import lnhub.ops.walletrpc.RequiredReserveRequest;
+import lnhub.ops.walletrpc.SignMessageWithAddrRequest;
+import lnhub.ops.walletrpc.VerifyMessageWithAddrRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -46,11 +51,13 @@ final class WalletVerbs {
         private int offset;
         @Option(names = "--max_transactions", description = "how many at most (default: all, or the latest 10000)")
         private int most;
+        @Option(names = "--reverse", description = "the oldest first")
+        private boolean reverse;
 
         @Override
         int ask(NodeClient node) {
             return print(node.lightning().getTransactions(GetTransactionsRequest.newBuilder().setStartHeight(start)
-                    .setEndHeight(end).setIndexOffset(offset).setMaxTransactions(most).build()));
+                    .setEndHeight(end).setIndexOffset(offset).setMaxTransactions(most).setReverse(reverse).build()));
         }
     }
 
@@ -59,13 +66,15 @@ final class WalletVerbs {
         PendingSweeps.class, ListSweeps.class, Accounts.class, TransactionVerbs.PublishTx.class,
         TransactionVerbs.LabelTx.class, TransactionVerbs.BumpFee.class, TransactionVerbs.BumpForceCloseFee.class,
         LeaseVerbs.LeaseOutput.class, LeaseVerbs.ReleaseOutput.class, LeaseVerbs.ListLeases.class,
-        PsbtVerbs.Psbt.class, Addresses.class, GetTx.class, Consolidate.class})
+        PsbtVerbs.Psbt.class, Addresses.class, GetTx.class, Consolidate.class, TransactionVerbs.RemoveTx.class,
+        RequiredReserve.class})
     static final class Wallet {
         @Option(names = {"-h", "--help"}, usageHelp = true, description = "show this help")
         private boolean help;
     }
 
-    @Command(name = "addresses", description = "List the wallet's addresses, with their balances.")
+    @Command(name = "addresses", description = "List the wallet's addresses, with their balances.",
+        subcommands = {SignMessage.class, VerifyMessage.class})
     static final class Addresses extends Verb {
         @Parameters(arity = "0..1", paramLabel = "list", description = "as in lncli; may be left out")
         private String word = "list";
@@ -73,9 +82,72 @@ final class WalletVerbs {
         @Override
         int ask(NodeClient node) {
             if (!word.equals("list")) {
-                throw wrong("addresses can only be listed, got " + word);
+                throw wrong("addresses takes list, signmessage or verifymessage, got " + word);
             }
             return print(node.walletKit().listAddresses(ListAddressesRequest.getDefaultInstance()));
+        }
+    }
+
+    @Command(name = "signmessage", description = "Sign a message with the key of an address.")
+    static final class SignMessage extends Verb {
+        @Parameters(arity = "0..1", index = "0", paramLabel = "ADDRESS")
+        private String address;
+        @Parameters(arity = "0..1", index = "1", paramLabel = "MSG", converter = Arguments.Verbatim.class)
+        private String message;
+        @Option(names = "--address")
+        private String addressFlag;
+        @Option(names = "--msg", converter = Arguments.Verbatim.class)
+        private String messageFlag;
+
+        @Override
+        int ask(NodeClient node) {
+            return print(node.walletKit().signMessageWithAddr(SignMessageWithAddrRequest.newBuilder()
+                    .setAddr(either(address, addressFlag, "ADDRESS"))
+                    .setMsg(ByteString.copyFromUtf8(either(message, messageFlag, "MSG"))).build()));
+        }
+    }
+
+    @Command(name = "verifymessage", description = "Check that the key of an address has signed a message.")
+    static final class VerifyMessage extends Verb {
+        @Parameters(arity = "0..1", index = "0", paramLabel = "ADDRESS")
+        private String address;
+        @Parameters(arity = "0..1", index = "1", paramLabel = "SIG", description = "in base 64")
+        private String signature;
+        @Parameters(arity = "0..1", index = "2", paramLabel = "MSG", converter = Arguments.Verbatim.class)
+        private String message;
+        @Option(names = "--address")
+        private String addressFlag;
+        @Option(names = "--sig")
+        private String signatureFlag;
+        @Option(names = "--msg", converter = Arguments.Verbatim.class)
+        private String messageFlag;
+
+        @Override
+        int ask(NodeClient node) {
+            return print(node.walletKit().verifyMessageWithAddr(VerifyMessageWithAddrRequest.newBuilder()
+                    .setAddr(either(address, addressFlag, "ADDRESS"))
+                    .setSignature(either(signature, signatureFlag, "SIG"))
+                    .setMsg(ByteString.copyFromUtf8(either(message, messageFlag, "MSG"))).build()));
+        }
+    }
+
+    @Command(name = "requiredreserve", description = "Show the anchor reserve.")
+    static final class RequiredReserve extends Verb {
+        @Option(names = "--additional_channels", description = "as if there were so many more")
+        private int more;
+
+        @Override
+        int ask(NodeClient node) {
+            return print(node.walletKit().requiredReserve(
+                    RequiredReserveRequest.newBuilder().setAdditionalPublicChannels(more).build()));
+        }
+    }
+
+    @Command(name = "getrecoveryinfo", description = "Show how far a restored wallet has scanned the chain.")
+    static final class GetRecoveryInfo extends Verb {
+        @Override
+        int ask(NodeClient node) {
+            return print(node.lightning().getRecoveryInfo(GetRecoveryInfoRequest.getDefaultInstance()));
         }
     }
 

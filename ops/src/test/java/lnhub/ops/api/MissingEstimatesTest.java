@@ -69,7 +69,7 @@ class MissingEstimatesTest {
                         new AliasQueries(hub.services), new Feerates(hub.view), new OpenStreams()),
                 new FundingService(hub.fundingCalls, hub.services.channels().acceptors(),
                         new Feerates(hub.view), new OpenStreams()),
-                new WalletService(hub.walletQueries, new Feerates(hub.view)),
+                new WalletService(hub.walletQueries, new Feerates(hub.view), _ -> 0),
                 new TransactionService(hub.transactions, hub.jointPayment, hub.bumps, new Feerates(hub.view)),
                 new PsbtService(hub.psbts, new Feerates(hub.view))), folder);
         channel = TestAccess.channel(server.address(), ClientAccess.of(folder));

@@ -76,7 +76,7 @@ class NetworkApiTest {
                 new GraphService(hub.graphQueries, new OpenStreams()),
                 new PeerService(hub.peerCalls, hub.announcement, new OpenStreams()),
                 new ChannelService(hub.channelQueries, hub.closeCalls,
-                        new AliasQueries(hub.services), new Feerates(hub.walletQueries), new OpenStreams()),
+                        new AliasQueries(hub.services), new Feerates(hub.view), new OpenStreams()),
                 new NodeService(hub.nodeQueries, null, null, TestAccess.PROCESS, null)), folder);
         channel = TestAccess.channel(server.address(), ClientAccess.of(folder));
         lightning = LightningGrpc.newBlockingStub(channel);

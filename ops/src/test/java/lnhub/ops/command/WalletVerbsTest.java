@@ -30,6 +30,17 @@ class WalletVerbsTest extends VerbsFixture {
                 | SendMany request_id: 'wages' payment { target_conf: 3 min_confs: 1 \
                   AddrToAmount { key: 'bcrt1q' value: 700 } AddrToAmount { key: 'bcrt1p' value: 800 } }
             wallet estimatefeerate 5           | EstimateFee conf_target: 5
+            listchaintxns --reverse            | GetTransactions end_height: -1 reverse: true
+            getrecoveryinfo                    | GetRecoveryInfo
+            wallet removetx ab                 | RemoveTransaction txid: 'ab'
+            wallet addresses list              | ListAddresses
+            wallet addresses signmessage a hi  | SignMessageWithAddr addr: 'a' msg: 'hi'
+            wallet addresses verifymessage --address a --sig s --msg hi \
+                | VerifyMessageWithAddr addr: 'a' signature: 's' msg: 'hi'
+            wallet requiredreserve --additional_channels 2 | RequiredReserve additional_public_channels: 2
+            wallet bumpfee ab:0 --deadline_delta 3 | BumpFee outpoint { txid_str: 'ab' } deadline_delta: 3
+            wallet leaseoutput --outpoint $TXID:0 --lockid beef --no_expiry \
+                | LeaseOutput id: x'beef' outpoint { txid_str: '$TXID' } no_expiry: true
             wallet accounts list               | ListAccounts
             wallet pendingsweeps               | PendingSweeps
             wallet listsweeps                  | ListSweeps

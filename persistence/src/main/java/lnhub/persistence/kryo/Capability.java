@@ -15,6 +15,8 @@ public enum Capability {
     INVOICE_RECEIPTS(3),
     /** Relaying a fulfillment_payload, and failures above 4,096 bytes. */
     LONG_OUTCOMES(3),
+    /** Asking the wallet's owner to sign a message, to remove a transaction, or how far its recovery is. */
+    WALLET_TOOLS(3),
     /** Storing the anchor among the resolutions of a closed channel. */
     ANCHOR_RESOLUTIONS(3),
     /** Opening a channel with limits of its own. */

@@ -46,6 +46,13 @@ public final class Taproot {
                 .put(x(outputKey.publicKey())).array());
     }
 
+    /** The same for an internal key of which only the public key is known. */
+    public static Bytes scriptOfInternalKey(PublicKey internal) {
+        PublicKey even = internal.unsafeArray()[0] == ODD ? Secp256k1.multiply(internal, MINUS_ONE) : internal;
+        return Bytes.wrap(ByteBuffer.allocate(SCRIPT_SIZE).put(OP_1).put((byte) Bytes32.SIZE)
+                .put(x(Secp256k1.add(even, Hashes.tagged(TAP_TWEAK, x(internal))))).array());
+    }
+
     private static byte[] x(PublicKey point) {
         return Arrays.copyOfRange(point.unsafeArray(), 1, PublicKey.SIZE);
     }

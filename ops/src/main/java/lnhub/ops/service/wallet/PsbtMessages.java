@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
+import lnhub.actors.chain.Wallet;
 import lnhub.actors.funding.PsbtCalls;
 import lnhub.actors.funding.PsbtCalls.Fund;
 import lnhub.actors.funding.PsbtCalls.Template;
@@ -43,14 +44,17 @@ final class PsbtMessages {
         if (!(request.getMaxFeeRatio() >= 0)) {
             throw Refusals.invalid("max_fee_ratio must be 0 or more, got " + request.getMaxFeeRatio());
         }
+        Bytes32 id = Requests.optional32("custom_lock_id", request.getCustomLockId()).orElse(LND_LEASE_ID);
+        Refusals.check(!request.getInputLeaseNoExpiry() || !id.equals(LND_LEASE_ID) && !id.equals(Bytes32.ZEROES),
+                "custom lock ID required for no-expiry input leases: custom_lock_id must be 32 random bytes");
         return new Fund(template(request), feerate(request, feeWithin),
                 CoinWishes.leastConfirmations(request.getMinConfs(), request.getSpendUnconfirmed()),
-                request.getMaxFeeRatio(),
-                Requests.optional32("custom_lock_id", request.getCustomLockId()).orElse(LND_LEASE_ID),
-                leaseSeconds(request.getLockExpirationSeconds()));
+                request.getMaxFeeRatio(), id,
+                leaseSeconds(request.getLockExpirationSeconds(), request.getInputLeaseNoExpiry()));
     }
 
-    static long leaseSeconds(long seconds) {
+    static long leaseSeconds(long seconds, boolean noExpiry) {
+        Refusals.check(!noExpiry || seconds == 0, "no-expiry cannot be combined with a duration");
         return seconds == 0 ? PsbtCalls.USUAL_LEASE_S : seconds;
     }
 
@@ -100,7 +104,7 @@ final class PsbtMessages {
     static List<UtxoLease> leases(List<PsbtCalls.Leased> leases) {
         return leases.stream().map(leased -> UtxoLease.newBuilder().setId(Messages.bytes(leased.lease().name()))
                 .setOutpoint(WalletMessages.outPoint(leased.utxo().outPoint())).setExpiration(leased.lease().untilS())
-                .setPkScript(Messages.bytes(leased.utxo().scriptPubkey())).setValue(leased.utxo().amountSat()).build())
-                .toList();
+                .setPkScript(Messages.bytes(leased.utxo().scriptPubkey())).setValue(leased.utxo().amountSat())
+                .setNoExpiry(leased.lease().untilS() >= Wallet.NO_EXPIRY).build()).toList();
     }
 }

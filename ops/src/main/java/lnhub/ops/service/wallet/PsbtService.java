@@ -2,6 +2,7 @@ package lnhub.ops.service.wallet;
 
 import com.google.protobuf.ByteString;
 import java.util.concurrent.CompletionStage;
+import lnhub.actors.chain.Wallet;
 import lnhub.actors.funding.PsbtCalls;
 import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Feerates;
@@ -44,9 +45,12 @@ public record PsbtService(PsbtCalls psbts, Feerates feerates) implements RpcServ
 
     private CompletionStage<LeaseOutputResponse> leaseOutput(LeaseOutputRequest request) {
         Requests.refuse(request);
-        return psbts.lease(id(request.getId()), PsbtMessages.outPoint("outpoint", request.getOutpoint()),
-                        PsbtMessages.leaseSeconds(request.getExpirationSeconds()))
-                .thenApply(until -> LeaseOutputResponse.newBuilder().setExpiration(until).build());
+        Bytes32 id = id(request.getId());
+        OutPoint utxo = PsbtMessages.outPoint("outpoint", request.getOutpoint());
+        long seconds = PsbtMessages.leaseSeconds(request.getExpirationSeconds(), request.getNoExpiry());
+        return (request.getNoExpiry() ? psbts.leaseWithoutExpiry(id, utxo) : psbts.lease(id, utxo, seconds))
+                .thenApply(until -> LeaseOutputResponse.newBuilder().setExpiration(until)
+                        .setNoExpiry(until >= Wallet.NO_EXPIRY).build());
     }
 
     private CompletionStage<ReleaseOutputResponse> releaseOutput(ReleaseOutputRequest request) {
@@ -62,9 +66,11 @@ public record PsbtService(PsbtCalls psbts, Feerates feerates) implements RpcServ
     }
 
     private CompletionStage<FundPsbtResponse> fundPsbt(FundPsbtRequest request) {
-        return psbts.fund(PsbtMessages.fund(request, feerates::known)).thenApply(funded -> FundPsbtResponse.newBuilder()
-                .setFundedPsbt(Messages.bytes(funded.psbt())).setChangeOutputIndex(funded.change())
-                .addAllLockedUtxos(PsbtMessages.leases(funded.leased())).build());
+        PsbtCalls.Fund fund = PsbtMessages.fund(request, feerates::known);
+        return (request.getInputLeaseNoExpiry() ? psbts.fundWithoutExpiry(fund) : psbts.fund(fund))
+                .thenApply(funded -> FundPsbtResponse.newBuilder().setFundedPsbt(Messages.bytes(funded.psbt()))
+                        .setChangeOutputIndex(funded.change()).addAllLockedUtxos(PsbtMessages.leases(funded.leased()))
+                        .build());
     }
 
     private CompletionStage<SignPsbtResponse> signPsbt(SignPsbtRequest request) {

@@ -49,14 +49,15 @@ public record TransactionHistoryService(TransactionQueries transactions, OpenStr
             return transactions.count(range).thenCompose(all -> {
                 int size = Math.clamp(all - offset, 0, limit);
                 return size == 0 ? CompletableFuture.completedStage(TransactionDetails.getDefaultInstance())
-                        : transactions.page(range, all - offset - size, size).thenApply(page -> details(page, offset));
+                        : transactions.page(range, all - offset - size, size)
+                                .thenApply(page -> details(page, offset, request.getReverse()));
             });
         }
         // A client that asks for all, and they are too many, gets the latest: it may be looking for its payment.
         CompletionStage<Long> start = offset != 0 || wanted != 0 ? CompletableFuture.completedStage(offset)
                 : transactions.count(range).thenApply(all -> Math.max(0, all - limit));
         return start.thenCompose(first ->
-                transactions.page(range, first, limit).thenApply(page -> details(page.reversed(), first)));
+                transactions.page(range, first, limit).thenApply(page -> details(page, first, request.getReverse())));
     }
 
     /** Clients that count back from now may come to a height before the first block. */
@@ -81,7 +82,7 @@ public record TransactionHistoryService(TransactionQueries transactions, OpenStr
         return transactions.sweeps(start == UNCONFIRMED ? Integer.MAX_VALUE : start).thenApply(sweeps -> {
             var response = ListSweepsResponse.newBuilder();
             if (request.getVerbose()) {
-                return response.setTransactionDetails(details(sweeps.reversed(), 0)).build();
+                return response.setTransactionDetails(details(sweeps, 0, false)).build();
             }
             return response.setTransactionIds(ListSweepsResponse.TransactionIDs.newBuilder().addAllTransactionIds(
                     sweeps.stream().map(sweep -> Messages.txid(sweep.row().txid())).toList())).build();
@@ -97,8 +98,9 @@ public record TransactionHistoryService(TransactionQueries transactions, OpenStr
         }, listed -> Optional.of(message(listed)));
     }
 
-    private TransactionDetails details(List<Listed> page, long firstIndex) {
-        var details = TransactionDetails.newBuilder().addAllTransactions(page.stream().map(this::message).toList());
+    private TransactionDetails details(List<Listed> page, long firstIndex, boolean oldestFirst) {
+        var details = TransactionDetails.newBuilder()
+                .addAllTransactions((oldestFirst ? page : page.reversed()).stream().map(this::message).toList());
         if (!page.isEmpty()) {
             details.setFirstIndex(firstIndex).setLastIndex(firstIndex + page.size() - 1);
         }

@@ -29,9 +29,11 @@ import lnhub.ops.walletrpc.BumpFeeRequest;
 import lnhub.ops.walletrpc.BumpFeeResponse;
 import lnhub.ops.walletrpc.BumpForceCloseFeeRequest;
 import lnhub.ops.walletrpc.BumpForceCloseFeeResponse;
+import lnhub.ops.walletrpc.GetTransactionRequest;
 import lnhub.ops.walletrpc.LabelTransactionRequest;
 import lnhub.ops.walletrpc.LabelTransactionResponse;
 import lnhub.ops.walletrpc.PublishResponse;
+import lnhub.ops.walletrpc.RemoveTransactionResponse;
 import lnhub.ops.walletrpc.SendOutputsRequest;
 import lnhub.ops.walletrpc.SendOutputsResponse;
 import lnhub.ops.walletrpc.Transaction;
@@ -54,6 +56,7 @@ public record TransactionService(TransactionCalls transactions, JointPayment joi
         rpcs.unary(HubGrpc.getSendManyMethod(), request -> sendMany(request.getPayment(), id(request.getRequestId())));
         rpcs.unary(WalletKitGrpc.getPublishTransactionMethod(), this::publishTransaction);
         rpcs.unary(WalletKitGrpc.getLabelTransactionMethod(), this::labelTransaction);
+        rpcs.unary(WalletKitGrpc.getRemoveTransactionMethod(), this::removeTransaction);
         rpcs.unary(WalletKitGrpc.getBumpFeeMethod(), this::bumpFee);
         rpcs.unary(WalletKitGrpc.getBumpForceCloseFeeMethod(), this::bumpForceCloseFee);
         rpcs.unary(WalletKitGrpc.getSendOutputsMethod(), this::sendOutputs);
@@ -129,9 +132,15 @@ public record TransactionService(TransactionCalls transactions, JointPayment joi
                         .setStatus("transaction label '" + request.getLabel() + "' added").build());
     }
 
+    private CompletionStage<RemoveTransactionResponse> removeTransaction(GetTransactionRequest request) {
+        Requests.refuse(request);
+        return transactions.remove(TransactionMessages.txid(request)).thenApply(_ ->
+                RemoveTransactionResponse.newBuilder().setStatus("Successfully removed transaction").build());
+    }
+
     /** It is always done at once, so {@code immediate} and {@code force} change nothing. */
     private CompletionStage<BumpFeeResponse> bumpFee(BumpFeeRequest request) {
-        Requests.refuse(request, "deadline_delta");
+        Requests.refuse(request);
         OptionalInt feerate = Requests.feeratePerKw(request.getSatPerVbyte(), request.getSatPerByte());
         int target = Requests.within("target_conf", Integer.toUnsignedLong(request.getTargetConf()), 0,
                 Feerates.MAX_TARGET);
@@ -140,19 +149,26 @@ public record TransactionService(TransactionCalls transactions, JointPayment joi
         OutPoint utxo = PsbtMessages.outPoint("outpoint", request.getOutpoint());
         OptionalLong budget = request.getBudget() == 0 ? OptionalLong.empty()
                 : OptionalLong.of(Requests.checkSat("budget", request.getBudget()));
-        return bumps.bumpFee(utxo, target == 0 ? feerate : OptionalInt.of(feerates.known(target)), budget)
+        OptionalInt chosen = target == 0 ? feerate : OptionalInt.of(feerates.known(target));
+        return bumps.bumpFee(utxo, withDeadline(chosen, request.getDeadlineDelta()), budget)
                 .thenApply(child -> BumpFeeResponse.newBuilder()
                         .setStatus("Successfully published CPFP-tx " + Messages.txid(child)).build());
     }
 
     /** It is always done at once, so {@code immediate} changes nothing. */
     private CompletionStage<BumpForceCloseFeeResponse> bumpForceCloseFee(BumpForceCloseFeeRequest request) {
-        Requests.refuse(request, "deadline_delta");
-        OptionalInt feerate = Requests.feeratePerKw(request.getStartingFeerate(), 0, request.getTargetConf(),
-                feerates::known);
+        Requests.refuse(request);
+        OptionalInt feerate = withDeadline(Requests.feeratePerKw(request.getStartingFeerate(), 0,
+                request.getTargetConf(), feerates::known), request.getDeadlineDelta());
         return bumps.bumpClose(Requests.outPoint(request.getChanPoint()), feerate.orElseGet(() -> feerates.known(1)),
                 Requests.checkSat("budget", request.getBudget())).thenApply(_ -> BumpForceCloseFeeResponse.newBuilder()
                         .setStatus("Successfully registered the fee for the transaction that closes the channel")
                         .build());
+    }
+
+    /** lnd raises the feerate block by block. We bump once, so we pay at least the estimate for the deadline now. */
+    private OptionalInt withDeadline(OptionalInt chosen, int deadlineDelta) {
+        int blocks = Requests.within("deadline_delta", Integer.toUnsignedLong(deadlineDelta), 0, Feerates.MAX_TARGET);
+        return blocks == 0 ? chosen : OptionalInt.of(Math.max(chosen.orElse(0), feerates.known(blocks)));
     }
 }

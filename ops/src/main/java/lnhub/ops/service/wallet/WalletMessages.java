@@ -15,6 +15,7 @@ import lnhub.ops.lnrpc.AddressType;
 import lnhub.ops.lnrpc.EstimateFeeResponse;
 import lnhub.ops.lnrpc.OutPoint;
 import lnhub.ops.lnrpc.Utxo;
+import lnhub.ops.lnrpc.WalletAccountBalance;
 import lnhub.ops.lnrpc.WalletBalanceResponse;
 import lnhub.ops.walletrpc.Account;
 import lnhub.ops.walletrpc.AccountWithAddresses;
@@ -66,6 +67,9 @@ public final class WalletMessages {
                 .setUnconfirmedBalance(balance.unconfirmedSat())
                 .setLockedBalance(balance.lockedSat())
                 .setReservedBalanceAnchorChan(balance.feeReserveSat())
+                .putAccountBalance(ACCOUNT, WalletAccountBalance.newBuilder()
+                        .setConfirmedBalance(balance.confirmedSat())
+                        .setUnconfirmedBalance(balance.unconfirmedSat()).build())
                 .build();
     }
 

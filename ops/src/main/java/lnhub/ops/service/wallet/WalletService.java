@@ -1,15 +1,20 @@
 package lnhub.ops.service.wallet;
 
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntToLongFunction;
 import lnhub.actors.rpc.WalletQueries;
 import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Feerates;
+import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
 import lnhub.ops.api.RpcService;
 import lnhub.ops.api.Rpcs;
 import lnhub.ops.lnrpc.EstimateFeeRequest;
 import lnhub.ops.lnrpc.EstimateFeeResponse;
+import lnhub.ops.lnrpc.GetRecoveryInfoRequest;
+import lnhub.ops.lnrpc.GetRecoveryInfoResponse;
 import lnhub.ops.lnrpc.LightningGrpc;
 import lnhub.ops.lnrpc.ListUnspentRequest;
 import lnhub.ops.lnrpc.ListUnspentResponse;
@@ -22,12 +27,26 @@ import lnhub.ops.walletrpc.AddrRequest;
 import lnhub.ops.walletrpc.AddrResponse;
 import lnhub.ops.walletrpc.ListAddressesRequest;
 import lnhub.ops.walletrpc.ListAddressesResponse;
+import lnhub.ops.walletrpc.RequiredReserveRequest;
+import lnhub.ops.walletrpc.RequiredReserveResponse;
+import lnhub.ops.walletrpc.SignMessageWithAddrRequest;
+import lnhub.ops.walletrpc.SignMessageWithAddrResponse;
+import lnhub.ops.walletrpc.VerifyMessageWithAddrRequest;
+import lnhub.ops.walletrpc.VerifyMessageWithAddrResponse;
 import lnhub.ops.walletrpc.WalletKitGrpc;
+import lnhub.protocol.transactions.AddressSignature;
+import lnhub.protocol.units.Bytes;
 
-/** The wallet's addresses, balance, UTXOs and fee estimates. */
-public record WalletService(WalletQueries wallet, Feerates feerates) implements RpcService {
+/**
+ * The wallet's addresses, balance, UTXOs and fee estimates.
+ *
+ * @param reserveSat the anchor reserve, given a number of additional channels
+ */
+public record WalletService(WalletQueries wallet, Feerates feerates, IntToLongFunction reserveSat)
+        implements RpcService {
     /** In blocks. */
     private static final int DEFAULT_TARGET = 6;
+    private static final int MAX_ADDITIONAL_CHANNELS = 1_000_000;
 
     @Override
     public void register(Rpcs rpcs) {
@@ -40,6 +59,10 @@ public record WalletService(WalletQueries wallet, Feerates feerates) implements 
         rpcs.immediate(WalletKitGrpc.getListAccountsMethod(), WalletMessages::listAccounts);
         rpcs.unary(WalletKitGrpc.getListAddressesMethod(), this::listAddresses);
         rpcs.immediate(WalletKitGrpc.getEstimateFeeMethod(), this::estimateFee);
+        rpcs.unary(LightningGrpc.getGetRecoveryInfoMethod(), this::getRecoveryInfo);
+        rpcs.immediate(WalletKitGrpc.getRequiredReserveMethod(), this::requiredReserve);
+        rpcs.unary(WalletKitGrpc.getSignMessageWithAddrMethod(), this::signMessageWithAddr);
+        rpcs.immediate(WalletKitGrpc.getVerifyMessageWithAddrMethod(), this::verifyMessageWithAddr);
     }
 
     private CompletionStage<NewAddressResponse> newAddress(NewAddressRequest request) {
@@ -118,5 +141,35 @@ public record WalletService(WalletQueries wallet, Feerates feerates) implements 
     private CompletionStage<ListAddressesResponse> listAddresses(ListAddressesRequest request) {
         WalletMessages.checkAccount(request.getAccountName());
         return wallet.addresses().thenApply(WalletMessages::addresses);
+    }
+
+    private CompletionStage<GetRecoveryInfoResponse> getRecoveryInfo(GetRecoveryInfoRequest request) {
+        return wallet.recoveryProgress().thenApply(progress -> GetRecoveryInfoResponse.newBuilder()
+                .setRecoveryMode(progress.isPresent()).setRecoveryFinished(progress.orElse(0.0) == 1)
+                .setProgress(progress.orElse(0.0)).build());
+    }
+
+    private RequiredReserveResponse requiredReserve(RequiredReserveRequest request) {
+        Requests.refuse(request);
+        int more = Requests.within("additional_public_channels",
+                Integer.toUnsignedLong(request.getAdditionalPublicChannels()), 0, MAX_ADDITIONAL_CHANNELS);
+        return RequiredReserveResponse.newBuilder().setRequiredReserve(reserveSat.applyAsLong(more)).build();
+    }
+
+    private CompletionStage<SignMessageWithAddrResponse> signMessageWithAddr(SignMessageWithAddrRequest request) {
+        Requests.refuse(request);
+        return wallet.signMessage(request.getAddr(), Bytes.wrap(request.getMsg().toByteArray())).thenApply(signature ->
+                SignMessageWithAddrResponse.newBuilder()
+                        .setSignature(Base64.getEncoder().encodeToString(signature.toArray())).build());
+    }
+
+    private VerifyMessageWithAddrResponse verifyMessageWithAddr(VerifyMessageWithAddrRequest request) {
+        Requests.refuse(request);
+        Bytes script = wallet.script(request.getAddr());
+        AddressSignature.Signer signer = Refusals.read("signature", request.getSignature(), base64 ->
+                AddressSignature.recover(Bytes.wrap(request.getMsg().toByteArray()),
+                        Bytes.wrap(Base64.getDecoder().decode(base64)), script));
+        return VerifyMessageWithAddrResponse.newBuilder().setValid(signer.ownsAddress())
+                .setPubkey(Messages.bytes(signer.key())).build();
     }
 }
