@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
-import lnhub.actors.api.WalletBalance;
+import lnhub.actors.chain.WalletBalance;
 import lnhub.actors.forward.PolicyUpdate;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.peer.PeerAddress;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import lnhub.actors.api.WalletBalance;
+import lnhub.actors.chain.WalletBalance;
 import lnhub.actors.directory.NodeMember;
 import lnhub.actors.rpc.Figures;
 import lnhub.actors.tower.TowerCalls;

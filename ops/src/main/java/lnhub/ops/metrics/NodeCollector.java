@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import lnhub.actors.api.WalletBalance;
+import lnhub.actors.chain.WalletBalance;
 import lnhub.actors.directory.NodeMember;
 import lnhub.actors.forward.ForwardCounts.Sum;
 import lnhub.actors.rpc.Figures;

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import lnhub.actors.api.WalletBalance;
+import lnhub.actors.chain.WalletBalance;
 import lnhub.actors.directory.NodeMember;
 import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.NodeInfo;

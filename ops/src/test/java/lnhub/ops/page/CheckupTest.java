@@ -7,7 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import lnhub.actors.api.WalletBalance;
+import lnhub.actors.chain.WalletBalance;
 import lnhub.actors.directory.MemberLoad;
 import lnhub.actors.directory.NodeMember;
 import lnhub.actors.directory.NodeMember.State;

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.actors.api.Refused;
-import lnhub.actors.api.WalletBalance;
+import lnhub.actors.chain.WalletBalance;
 import lnhub.actors.directory.NodeMember;
 import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.HistoryQueries.Failures;

@@ -5,9 +5,9 @@ import static lnhub.ops.walletrpc.AddressType.WITNESS_PUBKEY_HASH;
 
 import java.util.List;
 import java.util.stream.Stream;
-import lnhub.actors.api.WalletBalance;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
+import lnhub.actors.chain.WalletBalance;
 import lnhub.actors.rpc.WalletQueries;
 import lnhub.actors.services.Refusals;
 import lnhub.ops.api.Messages;

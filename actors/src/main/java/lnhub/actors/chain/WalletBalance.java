@@ -1,4 +1,4 @@
-package lnhub.actors.api;
+package lnhub.actors.chain;
 
 /**
  * @param lockedSat     in inputs reserved for transactions that are being made, part of neither of the others
