@@ -340,7 +340,7 @@ class WalletApiIT {
 
         assertThat(balance().getConfirmedBalance()).isEqualTo(beforeSat);
         assertThatThrownBy(() -> remove(txid)).hasMessageStartingWith("NOT_FOUND");
-        assertThat(client.hub().sendCoins(once).getTxid()).isEqualTo(txid);
+        assertThatThrownBy(() -> client.hub().sendCoins(once)).hasMessageContainingAll(txid, "was removed");
         assertThat(chain.unconfirmed()).isEmpty();
     }
 

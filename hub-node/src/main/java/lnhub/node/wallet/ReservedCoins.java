@@ -226,18 +226,21 @@ final class ReservedCoins {
         return funded.values().removeIf(which);
     }
 
-    /** Frees its coins. Its request stays known as paid. @return whether it was there */
-    boolean abandon(Funded entry) {
-        boolean known = funded.remove(entry.tx().txid(), entry);
-        if (known) {
-            saveOr(() -> funded.put(entry.tx().txid(), entry));
-        }
-        return known;
+    /** Frees its coins. Its request id stays used. */
+    void abandon(Funded entry) {
+        funded.remove(entry.tx().txid());
+        paid.removed(entry, true);
+        saveOr(() -> {
+            funded.put(entry.tx().txid(), entry);
+            paid.removed(entry, false);
+        });
     }
 
+    /** Its request stays known as paid. */
     void forgetStranded(Funded entry) {
         Bytes32 txid = entry.tx().txid();
-        if (abandon(entry)) {
+        if (funded.remove(txid, entry)) {
+            saveOr(() -> funded.put(txid, entry));
             LOG.warn("transaction {} is given up and its coins are free: one of them is gone for good."
                     + " Its request id still finds it: see whether a block has it", txid.reversed());
         }

@@ -63,9 +63,13 @@ final class WalletState {
      *
      * @param amountSat of that output; not known of a release before, whose requests had nothing but an id in them
      * @param beaten    whether another transaction has spent one of its coins for good
+     * @param removed   whether the operator has removed it, so that the wallet no longer publishes it
      */
     record Paid(Bytes32 request, Bytes script, OptionalLong amountSat, Bytes32 txid, int outputIndex, long feeSat,
-            boolean beaten) {
+            boolean beaten, boolean removed) {
+        Paid with(boolean isBeaten, boolean isRemoved) {
+            return new Paid(request, script, amountSat, txid, outputIndex, feeSat, isBeaten, isRemoved);
+        }
     }
 
     /** An unspent output of ours in a block. */
@@ -198,7 +202,8 @@ final class WalletState {
                     Bytes.fromHex(entry.path("script").asText()),
                     entry.has("amountSat") ? OptionalLong.of(entry.path("amountSat").asLong()) : OptionalLong.empty(),
                     Bytes32.fromHex(entry.path("txid").asText()).reversed(), index(entry, "index"),
-                    entry.path("feeSat").asLong(), entry.path("beaten").asBoolean()));
+                    entry.path("feeSat").asLong(), entry.path("beaten").asBoolean(),
+                    entry.path("removed").asBoolean()));
         }
         return paid;
     }
@@ -302,6 +307,9 @@ final class WalletState {
         paid.amountSat.ifPresent(sat -> json.put("amountSat", sat));
         if (paid.beaten) {
             json.put("beaten", true);
+        }
+        if (paid.removed) {
+            json.put("removed", true);
         }
     }
 

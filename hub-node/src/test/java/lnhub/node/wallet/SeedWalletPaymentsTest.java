@@ -58,6 +58,31 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
     }
 
     @Test
+    void aRemovedPaymentIsNeitherRepeatedNorReportedAsPaidAfterARestart() throws Exception {
+        Bytes32 request = Bytes32.fromHex("c7".repeat(32));
+        deposit(1_000_000);
+        FundedTransaction sent = get(wallet.send(request, FUNDING, 250_000, 253));
+        regtest.mempoolMinimum(50_000);
+        get(wallet.remove(sent.txid()));
+        regtest.mempoolMinimum(1_000);
+
+        restart();
+
+        assertThatThrownBy(() -> get(wallet.send(request, FUNDING, 250_000, 253))).hasMessageContaining("was removed");
+        assertThat(regtest.unconfirmed()).isEmpty();
+        balance(1_000_000, 0, 0);
+    }
+
+    @Test
+    void aChannelsFundingIsNotRemoved() throws Exception {
+        deposit(1_000_000);
+        FundedTransaction funding = get(wallet.fund(FUNDING, 400_000, 253));
+
+        assertThatThrownBy(() -> get(wallet.remove(funding.txid()))).hasMessageContaining("funds a channel");
+        assertThat(get(wallet.utxos())).singleElement().matches(Coin::locked);
+    }
+
+    @Test
     void publishesAPaymentAgainThatWasLost() throws Exception {
         deposit(1_000_000);
         FundedTransaction sent = get(wallet.send(Wallet.UNNAMED, TestMoney.SCRIPT, 250_000, 2_500));
