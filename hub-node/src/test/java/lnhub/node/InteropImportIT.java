@@ -46,6 +46,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * interop.bitcoin-cli   which Core Lightning needs
  * interop.lnd.backends  of bolt (the default), sqlite, sqlite-native, postgres and postgres-native, with commas
  * </pre>
+ *
+ * <p>For SQL, lnd also needs the tags kvdb_sqlite and kvdb_postgres; "-native" adds db.use-native-sql. The undo runs on
+ * each backend, and the move into a cluster on the first.
  */
 @Tag("interop")
 @Timeout(1800)

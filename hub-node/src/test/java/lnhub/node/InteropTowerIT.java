@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A real lnd is the tower, and a Core Lightning publishes a revoked state while the hub is stopped. It takes the
- * properties of {@link InteropImportIT}.
+ * properties of {@link InteropImportIT}, and an lnd with the tag watchtowerrpc.
  */
 @Tag("interop")
 @Timeout(1800)
