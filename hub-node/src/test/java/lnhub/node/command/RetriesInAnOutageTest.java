@@ -125,7 +125,7 @@ class RetriesInAnOutageTest {
     @ValueSource(strings = {AWAY, DISK_FULL})
     void policiesThatAreToBeRead(String state) throws Exception {
         NodeChannels channels = new NodeChannels(new RelayPolicy(0, 0, 40, 1, Long.MAX_VALUE));
-        answers.set(2); // the policies, and the disabled channels
+        answers.set(3); // the policies, the disabled channels, and rejecthtlc
         Tables.of(failing(state), Runnable::run).followPolicies(channels);
         channels.policiesInDoubt().set(true);
         kit.spawn(SharedDirectory.create(channels, new DirectoryTiming(SOON, SOON, SOON)));
