@@ -502,15 +502,17 @@ class NodeApiIT {
         assertThat(alice.lightning().pendingChannels(PendingChannelsRequest.getDefaultInstance())
                 .getWaitingCloseChannels(0).hasCommitments()).isTrue();
         int closeHeight = network.height() + 1;
-        network.mine(TestNetwork.DEPTH);
+        // One block first: the stream compares the graph once a second, and a resolved channel of ours leaves it.
+        network.mine(1);
+        ClosedChannelUpdate spent = first(graphUpdates, update -> update.getClosedChansCount() > 0).getClosedChans(0);
+        assertThat(spent.getChanPoint()).isEqualTo(funding);
+        assertThat(spent.getClosedHeight()).isEqualTo(closeHeight);
+        network.mine(TestNetwork.DEPTH - 1);
         assertThat(untilEnd(closing).getLast().hasChanClose()).isTrue();
         assertThat(nextChannelEvent(UpdateType.INACTIVE_CHANNEL).getInactiveChannel()).isEqualTo(funding);
         assertThat(nextChannelEvent(UpdateType.CLOSED_CHANNEL).getClosedChannel().getCloseHeight())
                 .isEqualTo(closeHeight);
         assertThat(nextChannelEvent(UpdateType.FULLY_RESOLVED_CHANNEL).getFullyResolvedChannel()).isEqualTo(funding);
-        ClosedChannelUpdate spent = first(graphUpdates, update -> update.getClosedChansCount() > 0).getClosedChans(0);
-        assertThat(spent.getChanPoint()).isEqualTo(funding);
-        assertThat(spent.getClosedHeight()).isEqualTo(closeHeight);
     }
 
     @Test
