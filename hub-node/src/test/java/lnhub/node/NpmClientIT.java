@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A hub answers Balance of Satoshis, and the library that it, ThunderHub and others are made of. What is asked, and
  * what must be answered, is in {@code operators-calls.js} and {@code operators-commands.js}.
  */
-@Tag("ci")
+@Tag("proof")
 @Timeout(900)
 class NpmClientIT {
     private static final List<String> PACKAGES = List.of("lightning@12.5.0", "balanceofsatoshis@17.10.0");

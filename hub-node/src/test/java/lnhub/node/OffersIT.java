@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Alice, a hub on two processes, and Bob, in a line: they make offers and pay them, as typed. */
 @Tag("cluster")
-@Tag("ci")
+@Tag("proof")
 @Timeout(900)
 @Isolated("a process that starves beside another test is taken for dead")
 class OffersIT {

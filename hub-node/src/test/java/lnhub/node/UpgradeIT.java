@@ -103,8 +103,15 @@ class UpgradeIT {
     }
 
     /** 88f44a83 stored its forward without the upstream expiry, and its wallet with a UTXO reserved for the claim. */
+    @Tag("proof")
     @ParameterizedTest
-    @ValueSource(strings = {"88f44a83", "4c82e699", "0c7e4c73"})
+    @ValueSource(strings = {"88f44a83", "4c82e699"})
+    void aChannelThatAnOlderReleaseLeftClosingByForceIsSwept(String release) throws Exception {
+        aChannelThatAReleaseLeftClosingByForceIsSwept(release);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "0c7e4c73")
     void aChannelThatAReleaseLeftClosingByForceIsSwept(String release) throws Exception {
         ReleaseStore.unzip(release + "-closing.zip", folder);
         try (TestNetwork network = new TestNetwork(folder,
