@@ -1,10 +1,10 @@
 package lnhub.protocol.channel;
 
 import java.util.Optional;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.signer.ChannelPublicKeys;
+import lnhub.protocol.signer.CommitmentTransactions;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.units.Bytes32;
 

@@ -221,4 +221,8 @@ public final class ClaimTransaction implements ClaimResult {
     public long deadline() {
         return request.claims().stream().mapToLong(Claim::deadline).min().orElseThrow();
     }
+
+    public UnsignedTransaction unsigned() {
+        return transaction;
+    }
 }

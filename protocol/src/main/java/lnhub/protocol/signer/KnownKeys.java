@@ -36,7 +36,7 @@ public final class KnownKeys implements ChannelPublicKeys {
             case SignerAnswer.Keys known -> keys = Optional.of(known);
             case SignerAnswer.Point point -> points.put(point.number(), point.point());
             case SignerAnswer.Revocation revocation -> learn(revocation.next());
-            case SignerAnswer.Signatures _ -> { }
+            default -> { }
         }
         if (points.size() > MAX_POINTS) {
             points.pollFirstEntry();

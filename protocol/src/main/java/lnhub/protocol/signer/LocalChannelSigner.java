@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import lnhub.protocol.claims.Claim;
 import lnhub.protocol.claims.ClaimSigner;
 import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.claims.SigningKey;
@@ -12,16 +13,20 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.interactivetx.SharedTransaction;
+import lnhub.protocol.tower.Breach;
+import lnhub.protocol.tower.JusticeTransaction;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.ChannelKeys;
-import lnhub.protocol.transactions.ClosingTransaction;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentKeys;
 import lnhub.protocol.transactions.CommitmentTerms;
 import lnhub.protocol.transactions.FundingOutput;
+import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.transactions.HtlcTransaction;
 import lnhub.protocol.transactions.KeyDerivation;
 import lnhub.protocol.transactions.PerCommitment;
+import lnhub.protocol.transactions.UnsignedTransaction;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.ChannelAnnouncement;
 import lnhub.protocol.wire.ChannelMessage;
@@ -52,19 +57,25 @@ public final class LocalChannelSigner implements ChannelPublicKeys, ClaimSigner 
             case SignerRequest.GetKeys _ -> new SignerAnswer.Keys(fundingKey(), basepoints());
             case SignerRequest.GetPoint(long number) -> point(number);
             case SignerRequest.ValidateLocalCommitment _, SignerRequest.ValidateRevocation _ -> VALIDATED;
+            case SignerRequest.Approval _ -> VALIDATED;
             case SignerRequest.RevokeLocalCommitment(long number) ->
                     new SignerAnswer.Revocation(commitmentSecret(number), point(number + 2));
-            case SignerRequest.SignRemoteCommitment(CommitmentTerms terms, PublicKey point) -> signRemote(terms, point);
+            case SignerRequest.SignRemoteCommitment(CommitmentTerms terms, _, PublicKey point) ->
+                    signRemote(terms, point);
             case SignerRequest.SignLocalCommitment(CommitmentTerms terms) ->
                     signWithFundingKey(terms.build(commitmentPoint(terms.number())).sighash());
-            case SignerRequest.SignClosing(ClosingTransaction closing) -> signWithFundingKey(closing.sighash());
+            case SignerRequest.SignClosing(UnsignedTransaction closing, FundingOutput funding) -> signWithFundingKey(
+                    closing.sighashAll().sighash(0, FundingScript.witnessScript(funding.localKey(),
+                            funding.remoteKey()), funding.capacitySat()));
             case SignerRequest.SignSplice(SharedTransaction splice, FundingOutput funding) ->
                     signWithFundingKey(splice.sharedSighash(funding));
             case SignerRequest.SignAnnouncement(ChannelAnnouncement announcement) ->
                     signWithFundingKey(GossipSigning.signedHash(announcement));
-            case SignerRequest.SignClaim(ClaimTransaction claims) -> new SignerAnswer.Signatures(
-                    IntStream.range(0, claims.claims().size()).filter(i -> claims.claims().get(i).needsSignature())
-                            .mapToObj(input -> signClaim(claims, input)).toList());
+            case SignerRequest.SignClaim(UnsignedTransaction transaction, List<Claim> claims, _) ->
+                    signClaims(transaction, claims);
+            case SignerRequest.SignJustice(Breach breach, Bytes script, long feeratePerKw) ->
+                    new SignerAnswer.Signatures(JusticeTransaction.of(breach.withoutOurOutput(), script, feeratePerKw)
+                            .map(justice -> signClaim(justice, 0)).stream().toList());
         };
     }
 
@@ -114,9 +125,21 @@ public final class LocalChannelSigner implements ChannelPublicKeys, ClaimSigner 
         return new SignerAnswer.Signatures(List.of(Secp256k1.sign(hash, keys.funding())));
     }
 
+    private SignerAnswer signClaims(UnsignedTransaction transaction, List<Claim> claims) {
+        UnsignedTransaction.SighashCache sighashes = transaction.sighashAll();
+        return new SignerAnswer.Signatures(IntStream.range(0, claims.size())
+                .filter(input -> claims.get(input).needsSignature()).mapToObj(input -> sign(sighashes.sighash(input,
+                        claims.get(input).scriptCode(), claims.get(input).amountSat()), claims.get(input).key()))
+                .toList());
+    }
+
     @Override
     public Signature signClaim(ClaimTransaction transaction, int input) {
-        return Secp256k1.sign(transaction.sighash(input), switch (transaction.claims().get(input).key()) {
+        return sign(transaction.sighash(input), transaction.claims().get(input).key());
+    }
+
+    private Signature sign(Bytes32 sighash, SigningKey key) {
+        return Secp256k1.sign(sighash, switch (key) {
             case SigningKey.DelayedPayment(PublicKey point) ->
                     KeyDerivation.derivePrivateKey(keys.delayedBase(), point);
             case SigningKey.Htlc(PublicKey point) -> KeyDerivation.derivePrivateKey(keys.htlcBase(), point);
@@ -124,7 +147,7 @@ public final class LocalChannelSigner implements ChannelPublicKeys, ClaimSigner 
                     KeyDerivation.revocationPrivateKey(keys.revocationBase(), secret);
             case SigningKey.Payment() -> keys.paymentBase();
             case SigningKey.Funding() -> keys.funding();
-            case SigningKey.None() -> throw new IllegalArgumentException("input " + input + " takes no signature");
+            case SigningKey.None() -> throw new IllegalArgumentException("the shared anchor takes no signature");
         });
     }
 }

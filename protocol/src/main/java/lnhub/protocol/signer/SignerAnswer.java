@@ -4,6 +4,7 @@ import java.util.List;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.Basepoints;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /** The answer to a {@link SignerRequest}. */
@@ -21,5 +22,21 @@ public sealed interface SignerAnswer {
 
     /** Empty for a request that only validates. */
     record Signatures(List<Signature> signatures) implements SignerAnswer {
+    }
+
+    /** Of a wallet's inputs, each serialised as a transaction has it. */
+    record Witnesses(List<Bytes> witnesses) implements SignerAnswer {
+    }
+
+    /** An {@link AddressSignature}. */
+    record SignedMessage(Bytes signature) implements SignerAnswer {
+    }
+
+    /** Only from a validating signer, and to any request. Nothing has changed. */
+    record Refused(Rule rule, String reason) implements SignerAnswer {
+        /** For the operator. */
+        public String text() {
+            return "the signer refuses (" + rule.label() + "): " + reason;
+        }
     }
 }

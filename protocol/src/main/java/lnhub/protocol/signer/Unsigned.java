@@ -208,7 +208,7 @@ public sealed interface Unsigned {
 
         @Override
         public List<SignerRequest> requests() {
-            return List.of(new SignerRequest.SignClaim(transaction));
+            return List.of(new SignerRequest.SignClaim(transaction.unsigned(), transaction.claims(), parent));
         }
 
         @Override

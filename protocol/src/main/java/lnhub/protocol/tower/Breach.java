@@ -51,6 +51,11 @@ public record Breach(Bytes32 txid, Bytes32 secret, PublicKey revocationKey, Publ
         return new Output(in.u16("index"), in.u64("amount"));
     }
 
+    /** For a justice transaction that leaves our own balance where it is. */
+    public Breach withoutOurOutput() {
+        return new Breach(txid, secret, revocationKey, delayedKey, toSelfDelay, paymentKey, toLocal, Optional.empty());
+    }
+
     /** Without the secret. */
     @Override
     public String toString() {

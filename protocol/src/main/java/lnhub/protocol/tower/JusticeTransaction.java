@@ -16,7 +16,7 @@ import lnhub.protocol.units.Bytes;
  * The transaction with which a tower takes both balances of a revoked commitment. The tower gets only its signatures
  * and builds it again, so every byte and the estimate of its weight must be those of lnd.
  */
-final class JusticeTransaction {
+public final class JusticeTransaction {
     /** With to_local as its only input, and without the output's script. */
     private static final int BASE_WEIGHT = 399;
     private static final int TO_REMOTE_WEIGHT = 277;
@@ -25,7 +25,7 @@ final class JusticeTransaction {
     }
 
     /** Empty when the fee would leave dust. */
-    static Optional<ClaimTransaction> of(Breach breach, Bytes sweepScript, long feeratePerKw) {
+    public static Optional<ClaimTransaction> of(Breach breach, Bytes sweepScript, long feeratePerKw) {
         if (sweepScript.length() != 22 && sweepScript.length() != 34) {
             throw new IllegalArgumentException("a tower pays only to scripts of 22 or 34 bytes");
         }

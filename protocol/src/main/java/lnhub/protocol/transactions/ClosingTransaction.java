@@ -178,4 +178,13 @@ public final class ClosingTransaction {
     public boolean pays(int feeratePerKw) {
         return feeSat() >= (long) feeratePerKw * (weight() - SHORTER_SIGNATURES) / 1000;
     }
+
+    public UnsignedTransaction transaction() {
+        return transaction;
+    }
+
+    public FundingOutput funding() {
+        return new FundingOutput(transaction.inputs().getFirst().outPoint(), capacitySat, localFundingKey,
+                remoteFundingKey);
+    }
 }

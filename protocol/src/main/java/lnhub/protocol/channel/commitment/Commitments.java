@@ -199,6 +199,14 @@ public record Commitments(ChannelParams params, List<Funding> fundings, long loc
         return htlcs;
     }
 
+    /** The ids of the holder's HTLCs that this commitment lacks because they are fulfilled, and the other still has. */
+    public List<Long> fulfilled(View view) {
+        Stream<? extends Htlc> paid = view.isLocal()
+                ? offered.htlcs().stream().filter(htlc -> !view.carries(htlc) && view.hasPaid(htlc))
+                : received.htlcs().stream().filter(htlc -> !view.carries(htlc) && view.hasPaid(htlc));
+        return paid.map(Htlc::id).toList();
+    }
+
     private static CommitmentHtlc entry(Htlc htlc, boolean offeredByHolder) {
         return new CommitmentHtlc(offeredByHolder, htlc.id(), htlc.amountMsat(), htlc.paymentHash(),
                 htlc.cltvExpiry());

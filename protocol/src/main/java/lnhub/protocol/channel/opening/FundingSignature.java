@@ -11,9 +11,9 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.forwarding.Disconnection;
+import lnhub.protocol.signer.CommitmentTransactions;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.wire.FundingSigned;
 

@@ -1,10 +1,10 @@
 package lnhub.protocol.channel.kit;
 
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.CommitmentTransactions;
 import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.transactions.ClosingTransaction;

@@ -9,8 +9,8 @@ import java.util.Set;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.OnChain;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.signer.CommitmentTransactions;
 import lnhub.protocol.signer.SignerAnswer;
 import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.transactions.CommitmentTerms;
@@ -83,8 +83,10 @@ public final class StrictSigner {
 
     private void signRemote(SignerRequest.SignRemoteCommitment request) {
         long number = request.terms().number();
-        SignerRequest first = signed.putIfAbsent(new Version(request.terms()), request);
-        require(first == null || first.equals(request), "one version of each commitment", number);
+        SignerRequest.SignRemoteCommitment first = signed.putIfAbsent(new Version(request.terms()), request);
+        require(first == null || first.terms().equals(request.terms())
+                && first.perCommitmentPoint().equals(request.perCommitmentPoint()),
+                "one version of each commitment", number);
         require(stored().map(state -> number <= state.remote().signedNumber()).orElse(journal.size() > 0),
                 "durable before binding", number);
         require(number <= revokedByPeer + 2, "the signer learns each revocation", number);

@@ -222,7 +222,8 @@ public enum Fault {
         if (effect instanceof Effect.Sign(Unsigned.ToPeer message)
                 && message.requests().getFirst() instanceof SignerRequest.SignRemoteCommitment first) {
             return new Effect.Sign(new Unsigned.ToPeer(message.blank(),
-                    new SignerRequest.SignRemoteCommitment(first.terms(), first.terms().holder().payment())));
+                    new SignerRequest.SignRemoteCommitment(first.terms(), first.fulfilled(),
+                            first.terms().holder().payment())));
         }
         return effect;
     }

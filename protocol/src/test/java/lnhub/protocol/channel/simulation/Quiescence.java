@@ -10,12 +10,12 @@ import lnhub.protocol.channel.Debts;
 import lnhub.protocol.channel.ForwardRecord;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
-import lnhub.protocol.channel.commitment.CommitmentTransactions;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.kit.Entity;
+import lnhub.protocol.signer.CommitmentTransactions;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.units.ChannelRef;
 

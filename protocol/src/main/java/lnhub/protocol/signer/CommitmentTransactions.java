@@ -1,13 +1,13 @@
-package lnhub.protocol.channel.commitment;
+package lnhub.protocol.signer;
 
 import java.util.List;
 import java.util.Optional;
+import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
-import lnhub.protocol.signer.ChannelPublicKeys;
-import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.signer.SignerRequest.ValidateLocalCommitment;
-import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentKeys;
 import lnhub.protocol.transactions.CommitmentTerms;
@@ -45,14 +45,18 @@ public final class CommitmentTransactions {
     // --- the peer's commitments, which we sign ---
 
     public static SignerRequest signCurrentRemote(Commitments commitments) {
-        return new SignerRequest.SignRemoteCommitment(
-                remoteTerms(commitments, commitments.remote().number(), View.REMOTE), commitments.remote().point());
+        return signRemote(commitments, commitments.remote().number(), View.REMOTE, commitments.remote().point());
+    }
+
+    private static SignerRequest signRemote(Commitments commitments, long number, View view, PublicKey point) {
+        return new SignerRequest.SignRemoteCommitment(remoteTerms(commitments, number, view),
+                commitments.fulfilled(view), point);
     }
 
     /** Our commitment_signed of the peer's next commitment, or of the one that still waits for its revocation. */
     public static Unsigned.ToPeer commitmentSigned(Commitments commitments, View view) {
-        return commitmentSigned(commitments, new SignerRequest.SignRemoteCommitment(
-                remoteTerms(commitments, commitments.remote().number() + 1, view), commitments.remote().nextPoint()));
+        return commitmentSigned(commitments,
+                signRemote(commitments, commitments.remote().number() + 1, view, commitments.remote().nextPoint()));
     }
 
     public static Unsigned.ToPeer commitmentSigned(Commitments commitments, SignerRequest request) {
@@ -78,13 +82,14 @@ public final class CommitmentTransactions {
     /** Our next commitment, with the peer's signatures, which nobody has checked yet. */
     public static ValidateLocalCommitment nextLocal(Commitments next, CommitmentSigned message) {
         return new ValidateLocalCommitment(localTerms(next, next.localNumber() + 1, View.LOCAL_NEXT),
-                message.signature(), message.htlcSignatures());
+                next.fulfilled(View.LOCAL_NEXT), message.signature(), message.htlcSignatures());
     }
 
     /** Our current commitment, with the signatures that its funding has. */
     public static ValidateLocalCommitment currentLocal(Commitments commitments) {
         return new ValidateLocalCommitment(localTerms(commitments, commitments.localNumber(), View.LOCAL),
-                commitments.funding().signature(), commitments.funding().htlcSignatures());
+                commitments.fulfilled(View.LOCAL), commitments.funding().signature(),
+                commitments.funding().htlcSignatures());
     }
 
     /** The same, to be published. */
