@@ -15,6 +15,7 @@ import lnhub.protocol.units.Bytes32;
 public final class Taproot {
     private static final int SCRIPT_SIZE = 34;
     private static final byte OP_1 = 0x51;
+    private static final byte EVEN = 2;
     private static final byte ODD = 3;
     private static final Bytes32 TAP_TWEAK = Hashes.sha256("TapTweak".getBytes(StandardCharsets.US_ASCII));
     /** The order of the curve less one. */
@@ -48,7 +49,7 @@ public final class Taproot {
 
     /** The same for an internal key of which only the public key is known. */
     public static Bytes scriptOfInternalKey(PublicKey internal) {
-        PublicKey even = internal.unsafeArray()[0] == ODD ? Secp256k1.multiply(internal, MINUS_ONE) : internal;
+        PublicKey even = PublicKey.wrap(ByteBuffer.allocate(PublicKey.SIZE).put(EVEN).put(x(internal)).array());
         return Bytes.wrap(ByteBuffer.allocate(SCRIPT_SIZE).put(OP_1).put((byte) Bytes32.SIZE)
                 .put(x(Secp256k1.add(even, Hashes.tagged(TAP_TWEAK, x(internal))))).array());
     }
