@@ -86,3 +86,27 @@ tests:
         exp_samples:
           - {labels: '{alertname="HubWatchtowerBacklog"}', value: 1}
           - {labels: '{alertname="HubWatchtowerDropped"}', value: 1}
+
+  - name: a signer nears its budget, refuses, stops, and is away for one process
+    interval: 1m
+    input_series:
+      - {series: 'hub_signer_up{job="hub", instance="a"}', values: '1x50'}
+      - {series: 'hub_signer_up{job="hub", instance="b"}', values: '1x4 0 1x34 0x10'}
+      - {series: 'hub_signer_limit_satoshis{job="hub", instance="a", limit="daily-budget"}', values: '1000x50'}
+      - {series: 'hub_signer_used_satoshis{job="hub", instance="a", limit="daily-budget"}', values: '800x10 801x40'}
+      - {series: 'hub_signer_refusals_total{job="hub", instance="a", rule="cover"}', values: '0x20 1x30'}
+      - {series: 'hub_signer_stopped{job="hub", instance="a"}', values: '0x30 1x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples: []
+      - expr: count by (alertname, limit, rule) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples:
+          - {labels: '{alertname="HubSignerLimitNear", limit="daily-budget"}', value: 1}
+          - {labels: '{alertname="HubSignerRefuses", rule="cover"}', value: 1}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 45m
+        exp_samples:
+          - {labels: '{alertname="HubSignerStopped"}', value: 1}
+          - {labels: '{alertname="HubSignerAway", instance="b"}', value: 1}

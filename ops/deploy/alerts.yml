@@ -133,6 +133,43 @@ groups:
           summary: Revoked states were dropped from a full backlog, and no watchtower has them.
           action: Add a faster tower, or raise hub.watchtowers.max-backlog.
 
+      - alert: HubSignerAway
+        expr: hub_signer_up == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not reach the signer."
+          action: >-
+            Run "hub signer status" on the signer's machine, and check hub.signer.address and the certificates. Channels
+            pause meanwhile, and nothing can be claimed on chain.
+
+      - alert: HubSignerStopped
+        expr: max by (job) (hub_signer_stopped) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: The signer has seen a loss beyond its budget, and signs only what brings funds home.
+          action: >-
+            "hub signer status" on its machine names the loss. Find the cause, which may be a break-in, before you run
+            "hub signer resume".
+
+      - alert: HubSignerRefuses
+        expr: max by (job, rule) (increase(hub_signer_refusals_total[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The signer has refused requests by its rule {{ $labels.rule }}."
+          action: >-
+            The status page and the signer's log give the reason. If a request of yours has met a limit, raise that on
+            the signer's machine. Any other refusal may be a bug or a break-in.
+
+      - alert: HubSignerLimitNear
+        expr: max by (job, limit) (hub_signer_used_satoshis) > 0.8 * max by (job, limit) (hub_signer_limit_satoshis)
+        labels: {severity: warning}
+        annotations:
+          summary: "The signer has used more than 80 % of {{ $labels.limit }}-sat."
+          action: >-
+            If you expect this much, raise the limit on the signer's machine. Otherwise find out who spends:
+            "hub listpayments" and "hub listchaintxns".
+
       - alert: HubMemberUnreachable
         expr: max by (job) (hub_members{state="unreachable"}) > 0
         for: 2m

@@ -2,6 +2,7 @@ package lnhub.node;
 
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
+import java.util.Optional;
 import lnhub.actors.books.BookCalls;
 import lnhub.actors.fees.FeeCalls;
 import lnhub.actors.funding.FundingAddresses;
@@ -106,9 +107,9 @@ final class ApiAssembly implements AutoCloseable {
         actors.startFeeEngine();
 
         metrics = new HubMetrics(new MetricSources(figures::now, figures::claims, feerates::minimum,
-                wallet::balance, members::list, towers::stats, process.databaseChecks()));
+                wallet::balance, members::list, towers::stats, process.databaseChecks(), Optional.empty()));
         PageSources page = new PageSources(new PageSources.Node(nodeQueries::info, members::list, wallet::balance,
-                channels::open, channels::pending, towers::stats),
+                channels::open, channels::pending, towers::stats, Optional.empty()),
                 new PageSources.Graph(aliases::peerAliases, policies::feeRates, graph::channel),
                 new PageSources.Forwards(history::htlcs, history::latest, history::failures),
                 new PageSources.Books(books::report, books::totalsSince, books::days),

@@ -1,12 +1,14 @@
 package lnhub.ops.metrics;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import lnhub.actors.chain.WalletBalance;
 import lnhub.actors.directory.NodeMember;
 import lnhub.actors.rpc.Figures;
+import lnhub.actors.signer.RemoteSigner;
 import lnhub.actors.tower.TowerCalls;
 import lnhub.ops.page.DatabaseCheck;
 import lnhub.protocol.channel.enforcement.PendingClaim;
@@ -20,5 +22,5 @@ import lnhub.protocol.channel.enforcement.PendingClaim;
 public record MetricSources(Supplier<Figures> figures, Supplier<CompletionStage<List<PendingClaim>>> claims,
         IntSupplier mempoolMinimum, Supplier<CompletionStage<WalletBalance>> wallet,
         Supplier<CompletionStage<List<NodeMember>>> members, Supplier<CompletionStage<TowerCalls.Stats>> towers,
-        Supplier<List<DatabaseCheck>> databaseChecks) {
+        Supplier<List<DatabaseCheck>> databaseChecks, Optional<RemoteSigner> signer) {
 }

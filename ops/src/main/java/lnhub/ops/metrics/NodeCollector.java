@@ -57,6 +57,7 @@ final class NodeCollector implements MultiCollector {
                 sources.mempoolMinimum().getAsInt()));
         wallet.get().ifPresent(balance -> wallet(samples, balance));
         towers.get().ifPresent(stats -> towers(samples, stats));
+        sources.signer().ifPresent(signer -> SignerSamples.add(samples, signer.status()));
         members.get().ifPresent(all -> members(samples, all));
         return samples.all();
     }

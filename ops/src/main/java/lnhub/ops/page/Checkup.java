@@ -1,6 +1,7 @@
 package lnhub.ops.page;
 
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +14,7 @@ import lnhub.actors.directory.NodeMember;
 import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.NodeInfo;
 import lnhub.actors.rpc.PendingChannel;
+import lnhub.actors.signer.RemoteSigner;
 import lnhub.actors.tower.TowerCalls;
 import lnhub.protocol.channel.Balances;
 import lnhub.protocol.channel.enforcement.PendingClaim;
@@ -30,6 +32,8 @@ public final class Checkup {
     private final LongSupplier nanoTime;
     private final List<String> misreadSettings;
     private final Supplier<List<DatabaseCheck>> databaseChecks;
+    private final Optional<RemoteSigner> signer;
+    private final InstantSource clock;
     private Optional<Long> behindSince = Optional.empty();
 
     /**
@@ -47,10 +51,13 @@ public final class Checkup {
     }
 
     /** @param nanoTime only goes forward */
-    public Checkup(LongSupplier nanoTime, List<String> misreadSettings, Supplier<List<DatabaseCheck>> databaseChecks) {
+    public Checkup(LongSupplier nanoTime, List<String> misreadSettings, Supplier<List<DatabaseCheck>> databaseChecks,
+            Optional<RemoteSigner> signer, InstantSource clock) {
         this.nanoTime = nanoTime;
         this.misreadSettings = misreadSettings;
         this.databaseChecks = databaseChecks;
+        this.signer = signer;
+        this.clock = clock;
     }
 
     /** What somebody must do comes first. No two have the same first sentence. */
@@ -58,6 +65,7 @@ public final class Checkup {
         List<Finding> findings = new ArrayList<>();
         databaseChecks.get().stream().filter(DatabaseCheck::failed).forEach(check ->
                 findings.add(new Finding(true, "The database is unsafe: " + check.problem(), check.remedy())));
+        signer.ifPresent(remote -> findings.addAll(SignerCheckup.findings(remote, clock.instant())));
         misreadSettings.stream().distinct().forEach(fault -> findings.add(new Finding(true,
                 "A setting is wrong: " + fault + ".", "Correct it, and restart the hub.")));
         facts.info().ifPresent(info -> chain(info, findings));

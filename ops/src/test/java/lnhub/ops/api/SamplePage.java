@@ -90,7 +90,8 @@ public final class SamplePage {
 
     public PageSources sources() {
         return new PageSources(new PageSources.Node(now(SampleNode.info(true)), now(SampleNode.MEMBERS),
-                now(SampleNode.WALLET), now(channels), now(SampleNode.PENDING), now(SampleNode.TOWERS)),
+                now(SampleNode.WALLET), now(channels), now(SampleNode.PENDING), now(SampleNode.TOWERS),
+                Optional.empty()),
                 graph(), forwards(), new PageSources.Books(this::report, SamplePage::totalsSince, SamplePage::days),
                 fees());
     }

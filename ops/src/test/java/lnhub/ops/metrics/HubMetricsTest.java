@@ -7,12 +7,17 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import lnhub.ops.page.SampleNode;
+import lnhub.ops.page.SampleSigner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What Prometheus is told. */
 class HubMetricsTest {
@@ -50,6 +55,13 @@ class HubMetricsTest {
                 "hub_claims_deadline_height 270.0",
                 "hub_wallet_satoshis{state=\"confirmed\"} 70.0",
                 "hub_wallet_promised_feerate_sat_per_vbyte 7.5",
+                "hub_signer_up 1.0",
+                "hub_signer_stopped 1.0",
+                "hub_signer_refusals_total{rule=\"daily-budget\"} 1.0",
+                "hub_signer_refusals_total{rule=\"cover\"} 0.0",
+                "hub_signer_used_satoshis{limit=\"daily-budget\"} 900.0",
+                "hub_signer_used_satoshis{limit=\"daily-fee-budget\"} 20.0",
+                "hub_signer_limit_satoshis{limit=\"max-in-flight\"} 10000.0",
                 "hub_members{state=\"unreachable\"} 1.0",
                 "hub_shards_moving 8.0");
     }
@@ -69,6 +81,16 @@ class HubMetricsTest {
                 told.get(metric.title() + "_count"))).as(metric.title())
                 .containsExactlyInAnyOrderElementsOf(metric.labels()));
         assertThat(told).containsKeys("jvm_memory_used_bytes", "process_cpu_usage");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, ''", "true, hub_signer_up 0.0"})
+    void aSignerThatIsAwayHasOneMetricAndNoSignerHasNone(boolean configured, String lines) {
+        node.signer = configured ? Optional.of(SampleSigner.AWAY) : Optional.empty();
+        try (HubMetrics other = node.metrics()) {
+            assertThat(other.scrape().lines().filter(line -> line.startsWith("hub_signer"))
+                    .collect(Collectors.joining("\n"))).isEqualTo(lines);
+        }
     }
 
     /** A question that the node cannot answer now says nothing about the others. */

@@ -21,9 +21,12 @@ import lnhub.actors.rpc.Figures.Held;
 import lnhub.actors.rpc.Figures.JournalFigures;
 import lnhub.actors.rpc.Figures.Name;
 import lnhub.actors.services.Refusals;
+import lnhub.actors.signer.RemoteSigner;
 import lnhub.ops.page.SampleNode;
+import lnhub.ops.page.SampleSigner;
 import lnhub.persistence.journal.CountedJournal.Written;
 import lnhub.persistence.journal.Durations.Histogram;
+import lnhub.protocol.signer.Rule;
 import lnhub.protocol.units.ShortChannelId;
 
 /** Sources that have a value for every metric. */
@@ -36,11 +39,13 @@ final class SampleMetrics {
     int mempoolMinimum = 253;
     /** Whether the queries for the wallet and the members fail. */
     boolean failing;
+    Optional<RemoteSigner> signer = Optional.of(SampleSigner.of(900, 20, 3_000, Optional.of("a loss"),
+            Optional.of(Rule.DAILY_BUDGET)));
 
     HubMetrics metrics() {
         return new HubMetrics(new MetricSources(this::figures, () -> completedFuture(SampleNode.CLAIMS),
                 () -> mempoolMinimum, () -> unlessFailing(SampleNode.WALLET), () -> unlessFailing(SampleNode.MEMBERS),
-                () -> completedFuture(SampleNode.TOWERS), () -> SampleNode.DATABASE));
+                () -> completedFuture(SampleNode.TOWERS), () -> SampleNode.DATABASE, signer));
     }
 
     private <T> CompletionStage<T> unlessFailing(T value) {

@@ -3,6 +3,7 @@ package lnhub.ops.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -13,9 +14,11 @@ import lnhub.actors.directory.NodeMember;
 import lnhub.actors.directory.NodeMember.State;
 import lnhub.actors.rpc.PendingChannel;
 import lnhub.actors.rpc.PendingChannel.Stage;
+import lnhub.actors.signer.RemoteSigner;
 import lnhub.actors.tower.TowerCalls;
 import lnhub.persistence.tables.TowerCounts;
 import lnhub.protocol.channel.enforcement.PendingClaim;
+import lnhub.protocol.signer.Rule;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +29,8 @@ class CheckupTest {
 
     private long nanos;
     private List<DatabaseCheck> database = List.of();
-    private final Checkup checkup = new Checkup(() -> nanos, List.of(), () -> database);
+    private final Checkup checkup = new Checkup(() -> nanos, List.of(), () -> database, Optional.empty(),
+            InstantSource.system());
 
     private static NodeMember member(State state, int moving, long lagMs) {
         return new NodeMember("10.0.0.1:25520", state, true, Optional.of(new NodeMember.Hosted(64, moving, 1)),
@@ -127,5 +131,36 @@ class CheckupTest {
 
         assertThat(found.stream().filter(Finding::needed).map(Finding::what).collect(Collectors.joining()))
                 .isEqualTo(what);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            800 | 80 | 8000 |      |              | 0    | ''
+            801 | 0  | 0    |      |              | 0    | The signer has used 801 of 1,000 sat of daily-budget-sat.
+            0   | 81 | 0    |      |              | 0    | The signer has used 81 of 100 sat of daily-fee-budget-sat.
+            0   | 0  | 8001 |      |              | 0    | The signer has used 8,001 of 10,000 sat of max-in-flight-sat.
+            0   | 0  | 0    | loss |              | 0    | The signer has stopped: loss.
+            0   | 0  | 0    |      | DAILY_BUDGET | 59   | The signer refused a request (daily-budget): too much.
+            0   | 0  | 0    |      | DAILY_BUDGET | 60   | ''
+            0   | 0  | 0    |      | COVER        | 1439 | The signer refused a request (cover): too much.
+            0   | 0  | 0    |      | COVER        | 1440 | ''
+            """)
+    void aSignerNeedsTheOperator(long budgetSat, long feesSat, long inFlightSat, String stopped, Rule refused,
+            int minutesAgo, String what) {
+        assertThat(needed(SampleSigner.of(budgetSat, feesSat, inFlightSat, Optional.ofNullable(stopped),
+                Optional.ofNullable(refused)), minutesAgo)).isEqualTo(what);
+    }
+
+    @Test
+    void aSignerThatIsAwayNeedsTheOperator() {
+        assertThat(needed(SampleSigner.AWAY, 0)).isEqualTo("The signer is away.");
+    }
+
+    private static String needed(RemoteSigner signer, int minutesLater) {
+        return new Checkup(() -> 0, List.of(), List::of, Optional.of(signer),
+                () -> SampleNode.TIME.plus(minutesLater, ChronoUnit.MINUTES)).findings(new Checkup.Facts(
+                        Optional.empty(), List.of(), Optional.empty(), List.of(), Optional.empty(), List.of(),
+                        Optional.empty())).stream().filter(Finding::needed).map(Finding::what)
+                .collect(Collectors.joining());
     }
 }

@@ -24,6 +24,7 @@ import lnhub.actors.rpc.HistoryQueries.Forward;
 import lnhub.actors.rpc.NodeInfo;
 import lnhub.actors.rpc.PendingChannel;
 import lnhub.actors.rpc.PolicyCalls.FeeRates;
+import lnhub.actors.signer.RemoteSigner;
 import lnhub.actors.tower.TowerCalls;
 import lnhub.persistence.tables.BookSums;
 import lnhub.persistence.tables.FeeHistory;
@@ -37,7 +38,7 @@ public record PageSources(Node node, Graph graph, Forwards forwards, Books books
     public record Node(Supplier<CompletionStage<NodeInfo>> info, Supplier<CompletionStage<List<NodeMember>>> members,
             Supplier<CompletionStage<WalletBalance>> wallet, Supplier<CompletionStage<List<ChannelView>>> channels,
             Supplier<CompletionStage<List<PendingChannel>>> pending,
-            Supplier<CompletionStage<TowerCalls.Stats>> towers) {
+            Supplier<CompletionStage<TowerCalls.Stats>> towers, Optional<RemoteSigner> signer) {
     }
 
     /** @param edge by its funding output */

@@ -17,7 +17,8 @@ function verdict(told) {
   const words = needed === 0 ? 'All is well.' : needed === 1 ? 'One thing needs you.' : `${needed} things need you.`;
   const unsafe = told.findings.find(finding => finding.what.startsWith('The database is unsafe'));
   const misread = told.findings.some(finding => finding.what.startsWith('A setting is wrong'));
-  say(byId('verdict'), [unsafe?.what, misread && 'A setting is wrong.', words].filter(Boolean).join(' '));
+  const signer = told.findings.find(finding => finding.what.startsWith('The signer'));
+  say(byId('verdict'), [unsafe?.what, signer?.what, misread && 'A setting is wrong.', words].filter(Boolean).join(' '));
   document.body.dataset.state = needed === 0 ? 'well' : 'needed';
   document.title = needed === 0 ? told.alias || 'hub' : `(${needed}) ${told.alias}`;
   say(byId('node'), [told.alias, told.network, `block ${number(told.block_height)}`].filter(Boolean).join(' \u00b7 '));
