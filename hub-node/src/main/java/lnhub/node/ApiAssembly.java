@@ -74,6 +74,7 @@ import lnhub.ops.service.wallet.TransactionHistoryService;
 import lnhub.ops.service.wallet.TransactionService;
 import lnhub.ops.service.wallet.WalletService;
 import lnhub.ops.service.watchtowers.WatchtowerService;
+import lnhub.protocol.signer.HubKeys;
 import lnhub.protocol.signer.ToolKeys;
 
 /** Gives each service of the API its queries, and starts what uses the same queries inside the node. */
@@ -114,7 +115,7 @@ final class ApiAssembly implements AutoCloseable {
                 new PageSources.Forwards(history::htlcs, history::latest, history::failures),
                 new PageSources.Books(books::report, books::totalsSince, books::days),
                 new PageSources.Fees(fees::overview, fees::samples));
-        ToolKeys toolKeys = new ToolKeys(actors.keys());
+        ToolKeys toolKeys = new ToolKeys(HubKeys.of(actors.keys(), Optional.empty()));
         rpcs = Rpcs.of(new StateService(),
                 new NodeService(nodeQueries, members, metrics, process, node.stop()::get),
                 new MacaroonService(access, process.upgrades()),

@@ -76,6 +76,7 @@ import lnhub.persistence.tables.SameLogin;
 import lnhub.protocol.claims.FeePolicy;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.signer.HubKeys;
 import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.signer.NodeKeys;
 import lnhub.protocol.signer.NodeSigner;
@@ -164,7 +165,8 @@ public final class HubNode implements RunningNode {
         folder.shutJournal();
         OlderDatabaseOnce older = OlderDatabaseOnce.read(folder.path(), config.journal().olderDatabase());
         DatabaseEpoch.refuseEmpty(folder.path(), tables, older.policy());
-        ImportedIdentity imported = ImportedIdentity.check(tables, keys, folder.path(), older.policy());
+        ImportedIdentity imported = ImportedIdentity.check(tables, HubKeys.of(keys, Optional.empty()), folder.path(),
+                older.policy());
         prepareTables(tables, network);
         DataFolder.ProcessId process = folder.newProcess();
         Membership membership = membership(config, process, journal);

@@ -14,9 +14,7 @@ import lnhub.node.seed.LndKeyFile;
 import lnhub.persistence.tables.LndImportTable;
 import lnhub.persistence.tables.LndImportTable.Import;
 import lnhub.persistence.tables.LndImportTable.State;
-import lnhub.protocol.crypto.NodeSeed;
-import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.signer.NodeKeys;
+import lnhub.protocol.signer.HubKeys;
 import lnhub.protocol.units.WrittenText;
 
 /**
@@ -33,17 +31,12 @@ public final class ImportedIdentity {
         this.row = row;
     }
 
-    /** The public key that names a seed. It is the node id of a node that is not from lnd. */
-    public static PublicKey seedId(NodeSeed seed) {
-        return seed.nodeKey().publicKey();
-    }
-
     /**
      * Before anything is written to the database.
      *
      * @throws IllegalStateException when the keys in the data folder and the database do not go together
      */
-    public static ImportedIdentity check(DataSource tables, NodeKeys keys, Path folder, OlderDatabase olderDatabase)
+    public static ImportedIdentity check(DataSource tables, HubKeys keys, Path folder, OlderDatabase olderDatabase)
             throws SQLException {
         LndImportTable table = new LndImportTable(tables);
         Optional<Import> found = table.find();
@@ -52,16 +45,16 @@ public final class ImportedIdentity {
             refusal(found.get(), keys, keyFile).ifPresent(why -> {
                 throw new IllegalStateException(why);
             });
-        } else if (keys.lnd().isPresent() && olderDatabase != OlderDatabase.RECOVER) {
+        } else if (keys.isFromLnd() && olderDatabase != OlderDatabase.RECOVER) {
             throw new IllegalStateException(keyFile + " has the root key of an lnd, but nothing was imported into this"
                     + " database: check hub.journal. Only if the node's database is lost, see \"Restore without a"
                     + " database\" in ops/guide/backup.md");
         }
-        return new ImportedIdentity(table, found.or(() -> keys.lnd()
-                .map(_ -> new Import(UUID.randomUUID().toString(), State.STARTED, "", seedId(keys.seed()), "", 0))));
+        return new ImportedIdentity(table, found.or(() -> Optional.of(keys).filter(HubKeys::isFromLnd)
+                .map(_ -> new Import(UUID.randomUUID().toString(), State.STARTED, "", keys.seedId(), "", 0))));
     }
 
-    private static Optional<String> refusal(Import row, NodeKeys keys, Path keyFile) {
+    private static Optional<String> refusal(Import row, HubKeys keys, Path keyFile) {
         if (row.state() == State.BEGUN) {
             return Optional.of("the import from lnd into this database was interrupted: repeat \"hub import-lnd run\"");
         }
@@ -69,11 +62,11 @@ public final class ImportedIdentity {
             return Optional.of("the import from lnd into this database was undone, and the channels are lnd's: repeat"
                     + " \"hub import-lnd run\", or give a new node an empty database");
         }
-        if (keys.lnd().isEmpty()) {
+        if (!keys.isFromLnd()) {
             return Optional.of(keyFile + " is missing, and this node has moved in from lnd: copy it from another"
                     + " process of the node, or make it from lnd's words with \"hub import-lnd key\"");
         }
-        return row.seedId().equals(seedId(keys.seed())) ? Optional.empty()
+        return row.seedId().equals(keys.seedId()) ? Optional.empty()
                 : Optional.of("the seed in " + keyFile.getParent() + " is not the one that this node has had since it"
                         + " moved in from lnd: copy seed.txt and " + LndKeyFile.NAME + " from another process of the"
                         + " node, or restore both from their words");

@@ -11,6 +11,7 @@ import lnhub.protocol.crypto.LndRootKey;
 import lnhub.protocol.crypto.Musig2Key;
 import lnhub.protocol.crypto.Musig2Session;
 import lnhub.protocol.crypto.NodeSeed;
+import lnhub.protocol.signer.HubKeys;
 import lnhub.protocol.signer.NodeKeys;
 import lnhub.protocol.signer.ToolKeys;
 import lnhub.protocol.signer.ToolKeys.Locator;
@@ -21,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SignerCallsTest {
     private static final Locator KEY = new Locator(99, 3);
 
-    private final ToolKeys keys = new ToolKeys(new NodeKeys(NodeSeed.of(Bytes.wrap(new byte[32])),
-            Optional.of(LndRootKey.fromEntropy(Bytes.wrap(new byte[16]))), false));
+    private final ToolKeys keys = new ToolKeys(HubKeys.of(new NodeKeys(NodeSeed.of(Bytes.wrap(new byte[32])),
+            Optional.of(LndRootKey.fromEntropy(Bytes.wrap(new byte[16]))), false), Optional.empty()));
     private Instant now = Instant.EPOCH;
 
     @Test

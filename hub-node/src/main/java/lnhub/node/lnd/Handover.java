@@ -14,7 +14,6 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import lnhub.node.DataFolder;
 import lnhub.node.DatabaseStartup;
-import lnhub.node.ImportedIdentity;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.lnd.records.LndNode;
 import lnhub.node.lnd.store.LndDatabase;
@@ -131,7 +130,7 @@ public final class Handover implements AutoCloseable {
     /** @return the id of this import, which the hub's database has before lnd's does */
     private String begin(VerifiedNode node, NodeSeed seed) throws IOException, SQLException {
         LndNode from = node.lnd();
-        PublicKey seedId = ImportedIdentity.seedId(seed);
+        PublicKey seedId = seed.id();
         Optional<Import> interrupted = requireRoom(from.nodeId());
         if (LndKeyFile.read(folder, seed).filter(file -> !file.rootKey().equals(node.root())).isPresent()) {
             throw new IOException(folder.resolve(LndKeyFile.NAME) + " has the key of another lnd: give the import a new"

@@ -37,6 +37,7 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.claims.PenaltyClaims;
 import lnhub.protocol.crypto.NodeSeed;
+import lnhub.protocol.signer.HubKeys;
 import lnhub.protocol.signer.NodeKeys;
 import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.BeforeEach;
@@ -221,7 +222,8 @@ class HandoverTest {
         run(lnddir, data, _ -> { });
 
         assertThatIllegalStateException()
-                .isThrownBy(() -> start(new NodeKeys(seed, Optional.empty(), false), config(data)))
+                .isThrownBy(() -> start(HubKeys.of(new NodeKeys(seed, Optional.empty(), false), Optional.empty()),
+                        config(data)))
                 .withMessageContaining(LndKeyFile.NAME + " is missing");
         assertThatIllegalStateException().isThrownBy(() -> start(keys(newSeed()), config(data)))
                 .withMessageContaining("is not the one that this node has had");
@@ -289,7 +291,7 @@ class HandoverTest {
     }
 
     /** The steps of a start that concern an import. */
-    private void start(NodeKeys keys, NodeConfig config) throws SQLException {
+    private void start(HubKeys keys, NodeConfig config) throws SQLException {
         try (HikariDataSource tables = tables()) {
             ImportedIdentity identity = ImportedIdentity.check(tables, keys, config.dataFolder(),
                     config.journal().olderDatabase());
@@ -306,8 +308,8 @@ class HandoverTest {
         return NodeConfig.of(NodeConfig.defaults(dataFolder));
     }
 
-    private static NodeKeys keys(NodeSeed hub) {
-        return new NodeKeys(hub, Optional.of(FixtureKey.of(FIXTURE)), false);
+    private static HubKeys keys(NodeSeed hub) {
+        return HubKeys.of(new NodeKeys(hub, Optional.of(FixtureKey.of(FIXTURE)), false), Optional.empty());
     }
 
     private static NodeSeed newSeed() {

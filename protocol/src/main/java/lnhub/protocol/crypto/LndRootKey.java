@@ -61,6 +61,10 @@ public final class LndRootKey {
     }
 
     private record ExtendedKey(PrivateKey key, byte[] chainCode) {
+        Bytes encode() {
+            return Bytes.wrap(ByteBuffer.allocate(2 * KEY_BYTES).put(key.unsafeArray()).put(chainCode).array());
+        }
+
         ExtendedKey child(int index) {
             if (index < 0) {
                 throw new IllegalArgumentException("the key index " + Integer.toUnsignedString(index) + " is too high");
@@ -85,6 +89,31 @@ public final class LndRootKey {
                     ByteBuffer.allocate(data.length + Integer.BYTES).put(data).putInt(index).array());
             return new ExtendedKey(Secp256k1.add(key, Bytes32.wrap(Arrays.copyOf(hash, KEY_BYTES))),
                     Arrays.copyOfRange(hash, KEY_BYTES, hash.length));
+        }
+    }
+
+    /** The account key of one key family. It is a hardened child, so neither the root nor another family follows. */
+    public static final class Family {
+        private final ExtendedKey account;
+        private final ExtendedKey branch;
+
+        private Family(ExtendedKey account) {
+            this.account = account;
+            this.branch = account.child(0);
+        }
+
+        /** @throws IllegalArgumentException unless it is what {@link #encode} returns */
+        public static Family decode(Bytes encoded) {
+            return new Family(LndRootKey.decode(encoded).root);
+        }
+
+        /** As {@link LndRootKey#encode}. */
+        public Bytes encode() {
+            return account.encode();
+        }
+
+        public PrivateKey key(int index) {
+            return branch.child(index).key;
         }
     }
 
@@ -141,7 +170,7 @@ public final class LndRootKey {
 
     /** The private key and the chain code. It must not be stored in the clear, and {@link Bytes} prints itself. */
     public Bytes encode() {
-        return Bytes.wrap(ByteBuffer.allocate(2 * KEY_BYTES).put(root.key.unsafeArray()).put(root.chainCode).array());
+        return root.encode();
     }
 
     /** The key of one of lnd's key locators. */
@@ -150,6 +179,10 @@ public final class LndRootKey {
             throw new IllegalArgumentException("the key family " + Integer.toUnsignedString(family) + " is too high");
         }
         return key(new Branch(LIGHTNING_PURPOSE, mainnet ? 0 : 1, family, 0), index);
+    }
+
+    public Family family(boolean mainnet, int family) {
+        return new Family(deriveAccount(LIGHTNING_PURPOSE, mainnet ? 0 : 1, family));
     }
 
     /** The key of the node's identity: the first of family 6. */

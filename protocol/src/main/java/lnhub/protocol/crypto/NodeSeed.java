@@ -1,6 +1,5 @@
 package lnhub.protocol.crypto;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -78,14 +77,23 @@ public final class NodeSeed {
         return PrivateKey.wrap(lightningKey(0));
     }
 
+    /** The public key that names this seed. It is the node id of a node that is not from lnd. */
+    public PublicKey id() {
+        return nodeKey().publicKey();
+    }
+
     /** What the keys of every channel are derived from. */
     public Bytes32 channelMaster() {
         return channelMaster;
     }
 
-    /** A secret for anything else, such as payment preimages: HMAC-SHA256 of the purpose. */
+    public SecretMaster secretMaster() {
+        return new SecretMaster(PrivateKey.wrap(lightningKey(2)));
+    }
+
+    /** A secret for anything else, such as payment preimages. */
     public Bytes32 secret(String purpose) {
-        return Hashes.hmacSha256(lightningKey(2), purpose.getBytes(StandardCharsets.UTF_8));
+        return secretMaster().secret(purpose);
     }
 
     /** The account key of the on-chain wallet. @param mainnet or else a test network */

@@ -30,7 +30,7 @@ public final class ToolKeys {
     public static final int SEARCHED = 20_000;
     private static final int SHARED_KEY_FAMILY = 21;
 
-    private final NodeKeys roots;
+    private final HubKeys roots;
 
     /** lnd's key locator, of an allowed family. */
     public record Locator(int family, int index) {
@@ -47,12 +47,12 @@ public final class ToolKeys {
         }
     }
 
-    public ToolKeys(NodeKeys roots) {
+    public ToolKeys(HubKeys roots) {
         this.roots = roots;
     }
 
     public boolean areFromLnd() {
-        return roots.lnd().isPresent();
+        return roots.isFromLnd();
     }
 
     public PublicKey publicKey(Locator locator) {
@@ -105,13 +105,13 @@ public final class ToolKeys {
 
     /** This derivation never changes: tools keep funds and encrypted data under these keys. */
     private PrivateKey key(Locator locator) {
-        if (roots.lnd().isPresent()) {
-            return roots.lnd().get().key(roots.mainnet(), locator.family, locator.index);
+        if (roots.isFromLnd()) {
+            return roots.lndFamilies().get(locator.family).key(locator.index);
         }
         if (locator.family == SHARED_KEY_FAMILY) {
-            return PrivateKey.wrap(roots.seed().secret("key " + locator.index + " of applications").toArray());
+            return PrivateKey.wrap(roots.secret("key " + locator.index + " of applications").toArray());
         }
-        return PrivateKey.wrap(Hashes.hmacSha256(roots.seed().secret("key family " + locator.family).unsafeArray(),
+        return PrivateKey.wrap(Hashes.hmacSha256(roots.secret("key family " + locator.family).unsafeArray(),
                 ByteBuffer.allocate(Integer.BYTES).putInt(locator.index).array()).toArray());
     }
 }

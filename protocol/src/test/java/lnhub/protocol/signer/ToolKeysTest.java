@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ToolKeysTest {
     private static final NodeSeed SEED = NodeSeed.of(Bytes.wrap(new byte[32]));
 
-    private final ToolKeys keys = new ToolKeys(new NodeKeys(SEED, Optional.empty(), false));
+    private final ToolKeys keys = toolKeys(Optional.empty(), false);
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 212, -1, Integer.MIN_VALUE + 99})
@@ -41,7 +41,7 @@ class ToolKeysTest {
     @Test
     void afterAMoveTheyAreLnds() {
         LndRootKey root = LndRootKey.fromEntropy(Bytes.wrap(new byte[16]));
-        assertThat(new ToolKeys(new NodeKeys(SEED, Optional.of(root), true)).publicKey(new Locator(99, 5)))
+        assertThat(toolKeys(Optional.of(root), true).publicKey(new Locator(99, 5)))
                 .isEqualTo(root.key(true, 99, 5).publicKey());
     }
 
@@ -60,5 +60,9 @@ class ToolKeysTest {
         Locator middle = new Locator(99, 20_000);
         PublicKey key = keys.publicKey(middle);
         assertThat(keys.find(Set.of(key), Map.of(99, 40_001))).isEqualTo(Map.of(key, middle));
+    }
+
+    private static ToolKeys toolKeys(Optional<LndRootKey> lnd, boolean mainnet) {
+        return new ToolKeys(HubKeys.of(new NodeKeys(SEED, lnd, mainnet), Optional.empty()));
     }
 }
