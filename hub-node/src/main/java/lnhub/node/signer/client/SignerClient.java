@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -161,7 +160,7 @@ public final class SignerClient implements RemoteSigner, AutoCloseable {
 
         Connection(InetSocketAddress address) {
             this.address = address;
-            this.channel = TlsFiles.connect(address, tls);
+            this.channel = TlsFiles.connect(address, tls, Wire.MAX_MESSAGE_BYTES);
             this.call = channel.newCall(Wire.CALLS, CallOptions.DEFAULT);
         }
 
@@ -218,8 +217,7 @@ public final class SignerClient implements RemoteSigner, AutoCloseable {
                 if (connections.get(address) != this) {
                     return;
                 }
-                String reason = Objects.requireNonNullElse(end.getDescription(), end.getCode().name())
-                        + (end.getCause() == null ? "" : ": " + end.getCause().getMessage());
+                String reason = Wire.reason(end);
                 boolean lasting = end.getCode() == Status.Code.FAILED_PRECONDITION
                         || end.getCause() instanceof SSLException && active != this;
                 if (lasting && mismatch.isEmpty()) {

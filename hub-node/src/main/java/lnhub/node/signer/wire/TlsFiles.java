@@ -33,9 +33,9 @@ public record TlsFiles(Path ca, Path certificate, Path key) {
     }
 
     /** Its listeners run on Netty's threads, and must not block. */
-    public static ManagedChannel connect(InetSocketAddress signer, SslContext client) {
+    public static ManagedChannel connect(InetSocketAddress signer, SslContext client, int maxReplyBytes) {
         return NettyChannelBuilder.forAddress(signer.getHostString(), signer.getPort()).sslContext(client)
-                .overrideAuthority(SERVER_NAME).maxInboundMessageSize(Wire.MAX_MESSAGE_BYTES).disableRetry()
+                .overrideAuthority(SERVER_NAME).maxInboundMessageSize(maxReplyBytes).disableRetry()
                 .proxyDetector(_ -> null).directExecutor().build();
     }
 

@@ -2,8 +2,10 @@ package lnhub.node.signer.wire;
 
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Objects;
 import lnhub.node.signer.codec.Codec;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
@@ -14,11 +16,14 @@ public final class Wire {
     /** A hub process keeps one open, for its {@link Call}s. Replies come in any order. */
     public static final MethodDescriptor<Frame, Frame> CALLS =
             method("Calls", MethodDescriptor.MethodType.BIDI_STREAMING);
+    public static final MethodDescriptor<Frame, Frame> OPERATE = method("Operate", MethodDescriptor.MethodType.UNARY);
     /** Its value is {@link #hello}. The signer refuses a stream whose value is not its own. */
     public static final Metadata.Key<String> HELLO = Metadata.Key.of("hello", Metadata.ASCII_STRING_MARSHALLER);
 
     public static final Codec<Call> CALL = new Codec<>(Call.class);
     public static final Codec<Reply> REPLY = new Codec<>(Reply.class);
+    public static final Codec<OperatorCall> OPERATOR_CALL = new Codec<>(OperatorCall.class);
+    public static final Codec<OperatorReply> OPERATOR_REPLY = new Codec<>(OperatorReply.class);
 
     /** A full commitment takes 60 kB for each funding, and a parent transaction up to 400 kB. */
     public static final int MAX_MESSAGE_BYTES = 4 << 20;
@@ -37,7 +42,13 @@ public final class Wire {
         return "node " + nodeId + " on " + network.toLowerCase(Locale.ROOT) + " with messages of version " + VERSION;
     }
 
-    static MethodDescriptor<Frame, Frame> method(String name, MethodDescriptor.MethodType type) {
+    /** On one line, for the operator. */
+    public static String reason(Status status) {
+        return Objects.requireNonNullElse(status.getDescription(), status.getCode().name()).lines().findFirst()
+                .orElse("") + (status.getCause() == null ? "" : ": " + status.getCause().getMessage());
+    }
+
+    private static MethodDescriptor<Frame, Frame> method(String name, MethodDescriptor.MethodType type) {
         return MethodDescriptor.newBuilder(Frame.MARSHALLER, Frame.MARSHALLER).setType(type)
                 .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name)).build();
     }

@@ -1,0 +1,13 @@
+package lnhub.node.signer.core;
+
+import lnhub.node.signer.store.Database;
+import lnhub.protocol.signer.NodeKeys;
+import lnhub.protocol.signer.rules.SignerPolicy;
+
+/**
+ * What {@link SignerCore} needs to start.
+ *
+ * @param network as {@code hub.network} names it
+ */
+public record CoreSettings(Database database, NodeKeys keys, String network, SignerPolicy policy) {
+}

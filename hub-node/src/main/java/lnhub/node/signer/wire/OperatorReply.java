@@ -1,0 +1,16 @@
+package lnhub.node.signer.wire;
+
+import java.util.List;
+import java.util.Optional;
+import lnhub.protocol.signer.SignerStatus;
+import lnhub.protocol.signer.rules.SignedChannel;
+
+/**
+ * The reply to any {@link OperatorCall}, after it has taken effect.
+ *
+ * @param whyNotServing empty if this process serves the hub
+ * @param status empty unless this process is the active one
+ */
+public record OperatorReply(Optional<String> whyNotServing, Optional<SignerStatus> status,
+        List<SignedChannel> channels) {
+}
