@@ -64,8 +64,9 @@ class SigningBoundaryTest {
     /** The search does not enter the signer's own implementation of it, which only tests and queries use. */
     @Test
     void theKeysOfADecisionArePublic() {
-        assertThat(List.of(ChannelPublicKeys.class.getMethods())).map(method -> method.getReturnType().getName())
-                .containsOnly(PublicKey.class.getName(), Basepoints.class.getName());
+        assertThat(List.of(ChannelPublicKeys.class.getMethods()))
+                .map(method -> method.getGenericReturnType().getTypeName()).containsOnly(PublicKey.class.getName(),
+                        Basepoints.class.getName(), "java.util.Optional<java.lang.String>");
     }
 
     @ParameterizedTest

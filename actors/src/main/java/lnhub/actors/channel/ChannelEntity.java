@@ -132,7 +132,8 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
 
     private void onRecovered(ChannelState state) {
         revocations.recovered();
-        driver = new ChannelDriver(state, lifecycle::decide, lifecycle::context, services.identity().nodeSigner());
+        driver = new ChannelDriver(state, lifecycle::decide, lifecycle::context, services.identity().nodeSigner(),
+                signer.validates());
         lifecycle.onRecovered(state, driver, lastSequenceNumber(context));
     }
 

@@ -12,6 +12,11 @@ public interface ChannelSigner {
     /** @return one answer for each request, in their order. A channel asks again only when it has these, or restarts */
     CompletableFuture<List<SignerAnswer>> ask(List<SignerRequest> requests);
 
+    /** Whether it may refuse, so that the channel must ask before it commits itself. */
+    default boolean validates() {
+        return false;
+    }
+
     static ChannelSigner of(LocalChannelSigner keys) {
         return requests -> CompletableFuture.completedFuture(keys.answer(requests));
     }

@@ -25,7 +25,7 @@ public final class InMemoryChannel {
     /** @param store returns the state after the record */
     public InMemoryChannel(ChannelState state, Context context, LocalChannelSigner signer, NodeSigner nodeSigner,
             BiFunction<ChannelState, Event.Recorded, ChannelState> store, Consumer<Effect> effects) {
-        this.driver = new ChannelDriver(state, Channel::decide, _ -> context, nodeSigner);
+        this.driver = new ChannelDriver(state, Channel::decide, _ -> context, nodeSigner, false);
         this.state = state;
         this.signer = signer;
         this.store = store;

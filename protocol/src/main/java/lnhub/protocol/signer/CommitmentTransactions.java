@@ -1,14 +1,17 @@
 package lnhub.protocol.signer;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.signer.SignerRequest.ValidateLocalCommitment;
 import lnhub.protocol.transactions.Commitment;
+import lnhub.protocol.transactions.CommitmentHtlc;
 import lnhub.protocol.transactions.CommitmentKeys;
 import lnhub.protocol.transactions.CommitmentTerms;
 import lnhub.protocol.transactions.HtlcTransaction;
@@ -62,6 +65,23 @@ public final class CommitmentTransactions {
     public static Unsigned.ToPeer commitmentSigned(Commitments commitments, SignerRequest request) {
         return new Unsigned.ToPeer(new CommitmentSigned(commitments.params().channelId(), Unsigned.BLANK, List.of(),
                 SpliceTlvs.ofFundingTxid(commitments.funding().txid())), request);
+    }
+
+    /** @param proposed our updates that are not signed yet */
+    public static SignerRequest.ReserveHtlcs reserve(long signedNumber, List<Update> proposed) {
+        List<CommitmentHtlc> htlcs = new ArrayList<>(proposed.size());
+        for (Update update : proposed) {
+            if (update instanceof Update.Add add) {
+                htlcs.add(new CommitmentHtlc(true, add.id(), add.amountMsat(), add.paymentHash(), add.cltvExpiry()));
+            }
+        }
+        return new SignerRequest.ReserveHtlcs(signedNumber, htlcs);
+    }
+
+    /** @param first at commitment 0 */
+    public static SignerRequest.AddChannel addChannel(Commitments first) {
+        return new SignerRequest.AddChannel(first.params(), first.funding().output(), first.localMsat(),
+                first.feeratePerKw(), first.remote().point());
     }
 
     /** One for each funding. */

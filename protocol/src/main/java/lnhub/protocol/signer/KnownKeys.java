@@ -1,7 +1,9 @@
 package lnhub.protocol.signer;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import lnhub.protocol.crypto.PublicKey;
@@ -17,6 +19,8 @@ public final class KnownKeys implements ChannelPublicKeys {
     private static final int MAX_POINTS = 6;
 
     private final SequencedMap<Long, PublicKey> points = new LinkedHashMap<>(MAX_POINTS, 1, true);
+    private final Map<SignerRequest, Optional<String>> objections = new HashMap<>();
+    private final boolean validating;
     private Optional<SignerAnswer.Keys> keys = Optional.empty();
 
     /** Ends a decision, which is made again once the signer has answered these. */
@@ -31,7 +35,25 @@ public final class KnownKeys implements ChannelPublicKeys {
         }
     }
 
-    public void learn(SignerAnswer answer) {
+    /** @param validating whether the signer may object, and so must be asked for approvals */
+    public KnownKeys(boolean validating) {
+        this.validating = validating;
+    }
+
+    public void learn(SignerRequest request, SignerAnswer answer) {
+        if (request instanceof SignerRequest.Approval) {
+            objections.put(request,
+                    answer instanceof SignerAnswer.Refused refused ? Optional.of(refused.text()) : Optional.empty());
+        }
+        learn(answer);
+    }
+
+    /** An approval holds for the decision that has asked for it. */
+    public void decided() {
+        objections.clear();
+    }
+
+    private void learn(SignerAnswer answer) {
         switch (answer) {
             case SignerAnswer.Keys known -> keys = Optional.of(known);
             case SignerAnswer.Point point -> points.put(point.number(), point.point());
@@ -57,5 +79,13 @@ public final class KnownKeys implements ChannelPublicKeys {
     public PublicKey commitmentPoint(long number) {
         return Optional.ofNullable(points.get(number)).orElseThrow(() -> new Missing(new SignerRequest.GetPoint(number),
                 new SignerRequest.GetPoint(Math.min(number + 1, CommitmentNumber.MAX))));
+    }
+
+    @Override
+    public Optional<String> objection(SignerRequest.Approval request) {
+        if (validating && !objections.containsKey(request)) {
+            throw new Missing(request);
+        }
+        return objections.getOrDefault(request, Optional.empty());
     }
 }

@@ -117,7 +117,7 @@ public sealed interface SignerRequest {
     record ApproveFeerate(int feeratePerKw) implements Approval {
     }
 
-    /** Before a shutdown that names another address than the channel's own. */
+    /** Before the shutdown that the operator asks for, which may name any address. */
     record ApproveDelivery(Bytes script) implements Approval {
     }
 

@@ -16,6 +16,7 @@ import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.limits.Violation;
+import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.transactions.ShutdownScript;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.Shutdown;
@@ -54,9 +55,10 @@ public final class ShuttingDown {
         }
         DecisionDraft draft = new DecisionDraft(link);
         Live decided = decide(state, close, draft);
-        Optional<String> tooDear = whyNotPaid(decided.funded(), link, context);
-        if (tooDear.isPresent()) {
-            return Decision.refused(link, tooDear.get());
+        Optional<String> refusal = whyNotPaid(decided.funded(), link, context).or(() -> context.keys()
+                .objection(new SignerRequest.ApproveDelivery(decided.funded().deliveryScript())));
+        if (refusal.isPresent()) {
+            return Decision.refused(link, refusal.get());
         }
         sayIfDue(decided, draft);
         return draft.decision();

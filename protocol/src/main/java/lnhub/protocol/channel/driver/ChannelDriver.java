@@ -66,7 +66,8 @@ public final class ChannelDriver {
     private final Decider decider;
     private final Function<ChannelPublicKeys, Context> contexts;
     private final NodeSigner nodeSigner;
-    private final KnownKeys keys = new KnownKeys();
+    private final KnownKeys keys;
+    private final Reservation reservation = new Reservation();
     private final Deque<Input> inputs = new ArrayDeque<>(2);
     private final ConnectionGate gate;
     private Link link = Link.DOWN;
@@ -82,13 +83,15 @@ public final class ChannelDriver {
     /** See {@link #delayRevocation}. */
     private final List<Effect> delayed = new ArrayList<>();
 
+    /** @param validating whether the signer may refuse, and remembers what it has granted */
     public ChannelDriver(ChannelState recovered, Decider decider, Function<ChannelPublicKeys, Context> contexts,
-            NodeSigner nodeSigner) {
+            NodeSigner nodeSigner, boolean validating) {
+        this.keys = new KnownKeys(validating);
         this.decider = decider;
         this.contexts = contexts;
         this.nodeSigner = nodeSigner;
         this.gate = new ConnectionGate(recovered, inputs, effect -> schedule(List.of(effect)));
-        this.effects = Optional.of(Signing.afterRecovery(recovered)).filter(due -> !due.isEmpty());
+        this.effects = Optional.of(Signing.afterRecovery(recovered, validating)).filter(due -> !due.isEmpty());
     }
 
     public Link link() {
@@ -122,7 +125,7 @@ public final class ChannelDriver {
             try {
                 decideNext(peersRevocation.map(step -> step.decision.appliedTo(state)).orElse(state), busy);
             } catch (KnownKeys.Missing missing) {
-                schedule(missing.requests.stream().map(Effect.TellSigner::new).toList());
+                ask(missing);
             }
         }
         if (!unstored.isEmpty()) {
@@ -151,7 +154,24 @@ public final class ChannelDriver {
      * closed channel that is being restored.
      */
     public void answered(ChannelState state, List<SignerAnswer> answers) {
-        answers.forEach(keys::learn);
+        List<SignerRequest> requests = Signing.requests(effects.orElseThrow());
+        for (int i = 0; i < requests.size(); i++) {
+            keys.learn(requests.get(i), answers.get(i));
+            reservation.learn(requests.get(i), answers.get(i));
+        }
+        try {
+            complete(state, answers);
+        } catch (KnownKeys.Missing missing) {
+            // A signed splice ends the pause, and the HTLCs that have waited need approvals. All is asked again.
+            ask(missing);
+        }
+    }
+
+    private void ask(KnownKeys.Missing missing) {
+        schedule(missing.requests.stream().map(Effect.TellSigner::new).toList());
+    }
+
+    private void complete(ChannelState state, List<SignerAnswer> answers) {
         effects = Optional.of(Signing.signed(effects.orElseThrow(), answers, nodeSigner, (asked, signed) -> {
             ChannelState now = unstored.isEmpty() ? state
                     : unstored.getLast().decision.appliedTo(unstored.getLast().before);
@@ -171,6 +191,7 @@ public final class ChannelDriver {
         isUndecided = false;
         if (decision instanceof Decision.Recorded revoked && awaitsCommitmentSigned(state, revoked)) {
             link = revoked.link();
+            keys.decided();
             peersRevocation = Optional.of(new Step(state, command, revoked));
             return;
         }
@@ -206,7 +227,8 @@ public final class ChannelDriver {
     }
 
     private Decision take(ChannelState state, Decision decided) {
-        Decision decision = hasStored ? decided : Barrier.afterRecovery(state, decided);
+        Decision decision = reservation.released(hasStored ? decided : Barrier.afterRecovery(state, decided));
+        keys.decided();
         link = decision.link();
         if (decision instanceof Decision.Recorded recorded) {
             hasStored = true;

@@ -9,6 +9,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.commitment.Commitments;
+import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.signer.CommitmentTransactions;
 import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.signer.SignerAnswer;
@@ -38,7 +39,7 @@ public final class Signing {
     }
 
     /** What the signer must know of a stored state. A crash may have come between the last write and its requests. */
-    public static List<Effect> afterRecovery(ChannelState state) {
+    public static List<Effect> afterRecovery(ChannelState state, boolean validating) {
         List<SignerRequest> requests = new ArrayList<>();
         if (state instanceof Live live && !live.isLost() && !(live instanceof AwaitingSignature)) {
             Commitments commitments = live.funded().commitments();
@@ -49,8 +50,25 @@ public final class Signing {
             }
             commitments.fundings().stream().filter(_ -> live.maySignLater())
                     .forEach(funding -> requests.add(CommitmentTransactions.currentLocal(commitments.on(funding))));
+            if (validating && live.maySignLater()) {
+                requests.addAll(lastRound(commitments));
+            }
         }
         return requests.stream().<Effect>map(Effect.TellSigner::new).toList();
+    }
+
+    /** The peer need not ask for these again, and the signer's accounts wait for them. Proposals are gone. */
+    private static List<SignerRequest> lastRound(Commitments commitments) {
+        List<SignerRequest> requests = new ArrayList<>();
+        if (commitments.localNumber() > 0) {
+            requests.add(new SignerRequest.RevokeLocalCommitment(commitments.localNumber() - 1));
+        }
+        if (commitments.remote().awaitingRevocation()) {
+            CommitmentTransactions.batch(commitments, View.REMOTE_SIGNED)
+                    .forEach(message -> requests.addAll(message.requests()));
+        }
+        requests.add(CommitmentTransactions.reserve(commitments.remote().signedNumber(), List.of()));
+        return requests;
     }
 
     /**
@@ -77,6 +95,11 @@ public final class Signing {
 
     private static List<? extends Effect> signed(Unsigned unsigned, List<SignerAnswer> answers, NodeSigner node,
             Function<Message, Effect> send, BiFunction<Unsigned.Transaction, Bytes, List<? extends Effect>> store) {
+        for (SignerAnswer answer : answers) {
+            if (answer instanceof SignerAnswer.Refused refusal) {
+                return refused(unsigned, refusal);
+            }
+        }
         return switch (unsigned) {
             case Unsigned.ToPeer message -> List.of(send.apply(message.signed(answers)));
             case Unsigned.Revocation revocation -> List.of(send.apply(revocation.signed(answers)));
@@ -85,5 +108,23 @@ public final class Signing {
                     both.funding().capacitySat(), both.funding().outPoint()));
             case Unsigned.Transaction transaction -> store.apply(transaction, transaction.signed(answers));
         };
+    }
+
+    /**
+     * Rare, since whatever a budget can prevent is approved beforehand. A transaction is asked for again at a later
+     * tick. The peer waits for a message, so it is asked for again over a new connection.
+     */
+    private static List<Effect> refused(Unsigned unsigned, SignerAnswer.Refused refusal) {
+        if (unsigned instanceof Unsigned.Sweep) {
+            return refusal.rule().awaitsChain() ? List.of() : List.of(new Effect.Alert(refusal.text()));
+        }
+        List<Effect> effects = new ArrayList<>(List.of(new Effect.Alert(refusal.text()),
+                new Effect.Answer(new Effect.Outcome.Refused(refusal.text()))));
+        boolean isAwaited = unsigned instanceof Unsigned.Revocation || unsigned instanceof Unsigned.ToPeer message
+                && !(message.requests().getFirst() instanceof SignerRequest.SignClosing);
+        if (isAwaited) {
+            effects.add(new Effect.Disconnect("we cannot sign now"));
+        }
+        return effects;
     }
 }

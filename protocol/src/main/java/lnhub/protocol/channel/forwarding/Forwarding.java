@@ -36,6 +36,7 @@ import lnhub.protocol.channel.limits.FeeExposure;
 import lnhub.protocol.channel.limits.Limits;
 import lnhub.protocol.channel.limits.SmallHtlcs;
 import lnhub.protocol.onion.FailureMessage;
+import lnhub.protocol.signer.CommitmentTransactions;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.Features;
 
@@ -91,7 +92,9 @@ public final class Forwarding {
                 offer.onion(), Optional.of(origin), offer.pathKey(), offer.upstreamExpiry());
         Link proposing = draft.link().proposing(add);
         if (state.funded().debts().revoked().isFull() || !context.room().carries(state, proposing)
-                || Limits.refusal(add, commitments, proposing, context).isPresent()) {
+                || Limits.refusal(add, commitments, proposing, context).isPresent()
+                || context.keys().objection(CommitmentTransactions.reserve(commitments.remote().signedNumber(),
+                        proposing.proposed())).isPresent()) {
             refuse(state, origin, Relay.BUSY, draft);
             return draft.decision();
         }

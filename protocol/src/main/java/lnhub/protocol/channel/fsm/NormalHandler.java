@@ -28,6 +28,7 @@ import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.channel.opening.Announcing;
 import lnhub.protocol.channel.splicing.Splicing;
 import lnhub.protocol.onion.FailureOnion;
+import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.AnnouncementSignatures;
@@ -213,6 +214,9 @@ record NormalHandler(Normal state) implements LiveHandler {
         if (!CommitmentFeerate.isAllowed(commitments, proposing.proposed(), proposing.unsigned(), context.policy())
                 || CommitmentFeerate.leavesRoom(commitments, List.of(fee))
                 && !CommitmentFeerate.leavesRoom(commitments, proposing.proposed())) {
+            return Decision.none(link);
+        }
+        if (!isLower && context.keys().objection(new SignerRequest.ApproveFeerate(fee.feeratePerKw())).isPresent()) {
             return Decision.none(link);
         }
         DecisionDraft draft = new DecisionDraft(proposing);

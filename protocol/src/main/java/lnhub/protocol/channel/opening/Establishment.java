@@ -148,6 +148,12 @@ public final class Establishment {
         Event.Opened opened = terms.opened(context.blockHeight());
         FundingOutput funding = terms.funding(prepared.funding(), context.keys().fundingKey());
         Commitments first = Unfunded.first(params, funding, opened, Unfunded.NONE).commitments();
+        Optional<String> objection = context.keys().objection(CommitmentTransactions.addChannel(first));
+        if (objection.isPresent()) {
+            Decision refused = refuse(link, NO_FUNDING, objection.get());
+            return prepared.transaction().isEmpty() ? refused
+                    : Decision.then(refused, new Effect.ReleaseFunding(prepared.transaction()));
+        }
         FundingCreated message = new FundingCreated(terms.temporaryChannelId(), prepared.funding().txid(),
                 prepared.funding().index(), Unsigned.BLANK, TlvStream.EMPTY);
         return Decision.recorded(link.with(Optional.empty()),
@@ -218,6 +224,10 @@ public final class Establishment {
         var ours = CommitmentTransactions.currentLocal(first);
         Violation.check(CommitmentTransactions.faultIn(ours, context.keys()).isEmpty(),
                 "invalid signature of the first commitment");
+        Optional<String> objection = context.keys().objection(CommitmentTransactions.addChannel(first));
+        if (objection.isPresent()) {
+            return refuse(link, "no channel is accepted at the moment, try again later", objection.get());
+        }
         Unsigned message = new Unsigned.ToPeer(new FundingSigned(params.channelId(), Unsigned.BLANK, TlvStream.EMPTY),
                 CommitmentTransactions.signCurrentRemote(first));
         Decision signed = Decision.recorded(link.with(Optional.empty()),

@@ -15,6 +15,7 @@ import lnhub.protocol.channel.candidates.SpliceAttempt;
 import lnhub.protocol.channel.closing.ShuttingDown;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.channel.opening.Announcing;
+import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.SpliceLocked;
 import lnhub.protocol.wire.TlvStream;
@@ -34,7 +35,8 @@ record SpliceLock(Normal state, Context context) {
         Optional<Bytes32> deep = funded().splices().unlocked().flatMap(splice -> splice.confirmed()
                 .filter(known -> isDeep(known, depth, link)).map(PendingSplice.Confirmation::txid)
                 .filter(txid -> !splice.localLocked().equals(Optional.of(txid))));
-        if (deep.isEmpty() || !link.isUp() && link.phase() != Link.Phase.DOWN) {
+        if (deep.isEmpty() || !link.isUp() && link.phase() != Link.Phase.DOWN
+                || context.keys().objection(new SignerRequest.LockSplice(deep.get())).isPresent()) {
             return Decision.none(link);
         }
         Decision aborted = abortReplacement(link);

@@ -26,6 +26,7 @@ import lnhub.protocol.interactivetx.Owner;
 import lnhub.protocol.interactivetx.SharedTransaction;
 import lnhub.protocol.interactivetx.TxNegotiation;
 import lnhub.protocol.interactivetx.TxTerms;
+import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
@@ -217,11 +218,18 @@ record SpliceNegotiation(Normal state, Context context) {
         DecisionDraft draft = new DecisionDraft(link.at(turn.result().isPresent() ? new SpliceStep.Signing()
                 : new SpliceStep.Building(turn.next(), remoteKey, request)));
         turn.answer().ifPresent(answer -> draft.effect(new Effect.Send(answer)));
-        turn.result().ifPresent(transaction -> {
-            draft.event(new Event.SpliceNegotiated(attempt(link, turn.next().terms(), remoteKey, transaction,
-                    request.map(SpliceRequest::name).orElse(Bytes32.ZEROES))));
+        if (turn.result().isPresent()) {
+            SharedTransaction transaction = turn.result().get();
+            SpliceAttempt attempt = attempt(link, turn.next().terms(), remoteKey, transaction,
+                    request.map(SpliceRequest::name).orElse(Bytes32.ZEROES));
+            Optional<String> objection = context.keys().objection(new SignerRequest.AddSplice(transaction,
+                    attempt.funding().output(), turn.next().terms().localSat()));
+            if (objection.isPresent()) {
+                return SpliceAbort.send(state, link, "the splice cannot be signed now", objection.get());
+            }
+            draft.event(new Event.SpliceNegotiated(attempt));
             draft.effect(new Effect.PrepareSplice(transaction));
-        });
+        }
         return draft.decision();
     }
 

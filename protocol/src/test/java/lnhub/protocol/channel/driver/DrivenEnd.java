@@ -49,7 +49,8 @@ final class DrivenEnd {
 
     void crash() {
         end.crash();
-        driver = new ChannelDriver(end.state(), Channel::decide, this::context, new LocalNodeSigner(end.node.key));
+        driver = new ChannelDriver(end.state(), Channel::decide, this::context, new LocalNodeSigner(end.node.key),
+                false);
     }
 
     private Context context(ChannelPublicKeys keys) {

@@ -27,7 +27,7 @@ public final class Entity {
 
     Entity(Journal journal) {
         this(journal, Fault.NONE);
-        journal.signer().answer(Signing.requests(Signing.afterRecovery(state)));
+        journal.signer().answer(Signing.requests(Signing.afterRecovery(state, false)));
     }
 
     public Entity(Journal journal, Fault fault) {

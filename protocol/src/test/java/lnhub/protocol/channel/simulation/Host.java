@@ -54,7 +54,7 @@ final class Host {
         this.node = node;
         this.entity = entity;
         this.driver = new ChannelDriver(entity.state, this::decide, keys -> node.keys.context(entity.ref(), keys),
-                new LocalNodeSigner(node.keys.key));
+                new LocalNodeSigner(node.keys.key), false);
     }
 
     static Arrival told(Command command) {
