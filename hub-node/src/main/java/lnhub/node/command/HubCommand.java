@@ -53,6 +53,7 @@ public final class HubCommand implements Runnable {
                 .addSubcommand(new InitCommand())
                 .addSubcommand(new CommandLine(new SeedCommand()).addSubcommand(new SeedCommand.Encrypt()))
                 .addSubcommand(importLnd)
+                .addSubcommand(new SignerCommand())
                 .addSubcommand(new DemoCommand(nodes, chains, bitcoinds))
                 .addSubcommand(cluster)
                 .addSubcommand(new LabCommand())

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 /** Makes a new node, or the folders for an old one's seed. */
 @Command(name = "init", description = "Make a data folder with commented settings and a seed, and show the seed's words"
         + " once. At a terminal it offers to encrypt the seed. It never overwrites one.")
-final class InitCommand implements Callable<Integer> {
+sealed class InitCommand implements Callable<Integer> permits SignerInit {
     private static final int WORDS_IN_A_ROW = 4;
     private static final String NETWORKS = "mainnet, testnet, testnet4, signet or regtest";
     private static final String DEFAULT_NETWORK = "regtest";
@@ -87,10 +87,10 @@ final class InitCommand implements Callable<Integer> {
                 : oldSeed(atInput.isPresent() ? TypedSeed.ask(atInput.get()) : TypedSeed.read(System.in), passphrase,
                         person);
         Optional<String> secret = passphrase.toEncrypt();
-        List<Path> kept = folders.write(secret.isPresent() ? plain.encrypted(secret.get(), random) : plain);
+        NodeSeed seed = plain.open(passphrase);
+        List<Path> kept = folders.write(secret.isPresent() ? plain.encrypted(secret.get(), random) : plain, seed);
 
         PrintWriter out = spec.commandLine().getOut();
-        NodeSeed seed = plain.open(passphrase);
         out.println("Node " + new LocalNodeSigner(seed.nodeKey()).nodeId());
         out.println();
         if (restore) {
@@ -111,11 +111,15 @@ final class InitCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--seed-date goes with --restore");
         }
         try {
-            return new NewFolders(options.folder(), settings(),
+            return folders(options.folder(), settings(),
                     cluster.map(ProcessAddress::parse).orElse(List.of()));
         } catch (IllegalArgumentException wrong) {
             throw new ParameterException(spec.commandLine(), wrong.getMessage());
         }
+    }
+
+    NewFolders folders(Path root, FirstSettings settings, List<ProcessAddress> processes) {
+        return new NewFolders(root, settings, processes, Optional.empty());
     }
 
     private FirstSettings settings() {
@@ -177,6 +181,10 @@ final class InitCommand implements Callable<Integer> {
         if (cluster.isPresent()) {
             out.println("Keep " + folders.authorityKey() + " offline: only new certificates need it.");
         }
+        folders.signer().ifPresent(signer -> {
+            out.println("Move " + signer.path() + " to the signer's machine, look through its settings, and start it:");
+            out.println("  hub signer start --config " + signer.settings());
+        });
         out.println(cluster.isPresent() ? "Look through the settings, and start each process on its machine:"
                 : "Look through the settings, and start the node:");
         folders.folders().forEach(folder -> out.println("  hub start --config " + folder.resolve(NewFolders.SETTINGS)));

@@ -18,13 +18,13 @@ final class JournalUrl {
     private JournalUrl() {
     }
 
-    /** The setting hub.journal.url. */
+    /** The setting url of a section such as hub.journal. */
     static String read(Settings journal) {
         String url = journal.text("url");
         Properties parsed = Optional.of(url).filter(SHAPE.asMatchPredicate())
                 .map(shaped -> Driver.parseURL(shaped, new Properties()))
-                .orElseThrow(() -> journal.wrong("url", "like jdbc:postgresql://host:5432/database, with the login in"
-                        + " hub.journal.user and hub.journal.password"));
+                .orElseThrow(() -> journal.wrong("url", "like jdbc:postgresql://host:5432/database, with the login in "
+                        + journal.name("user") + " and " + journal.name("password")));
         Optional<String> remote = Stream.of(PGProperty.PG_HOST.getOrDefault(parsed).split(","))
                 .filter(host -> !isLoopback(host)).findFirst();
         if (!namesSslMode(journal, parsed) && remote.isPresent()) {

@@ -1,8 +1,11 @@
 package lnhub.node.config;
 
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import lnhub.actors.node.NodeSettings;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.protocol.channel.limits.ChannelPolicy;
@@ -63,14 +66,19 @@ public enum Networks {
         return chainHash;
     }
 
-    public BitcoindConfig chainConfig(NodeConfig.Chain chain) {
-        BitcoindConfig.Credentials credentials = chain.cookieFile().map(BitcoindConfig.Credentials::cookie)
-                .orElseGet(() -> BitcoindConfig.Credentials.of(chain.user(), chain.password()));
-        BitcoindConfig config = BitcoindConfig.of(chain.rpcUrl(), credentials, bitcoin);
+    BitcoindConfig chainConfig(URI rpcUrl, Optional<Path> cookieFile, String user, String password) {
+        BitcoindConfig.Credentials credentials = cookieFile.map(BitcoindConfig.Credentials::cookie)
+                .orElseGet(() -> BitcoindConfig.Credentials.of(user, password));
+        BitcoindConfig config = BitcoindConfig.of(rpcUrl, credentials, bitcoin);
         if (this == TESTNET4) { // bitcoinj does not know it
             config = config.withChain(new BitcoindConfig.ChainId("testnet4",
                     Sha256Hash.wrapReversed(chainHash.toArray()).toString()));
         }
+        return config;
+    }
+
+    public BitcoindConfig chainConfig(NodeConfig.Chain chain) {
+        BitcoindConfig config = chainConfig(chain.rpcUrl(), chain.cookieFile(), chain.user(), chain.password());
         return config.withFeerates(chain.feerateFloorPerKw(), chain.feerateCeilingPerKw())
                 .withZmq(new BitcoindConfig.Zmq(chain.zmqBlock(), chain.zmqTx(), config.zmq().silence()));
     }

@@ -57,7 +57,7 @@ public record NodeConfig(
         String logLevel,
         List<String> warnings) {
 
-    private static final Map<String, Integer> BITCOIN_RPC_PORTS =
+    static final Map<String, Integer> BITCOIN_RPC_PORTS =
             Map.of("mainnet", 8332, "testnet", 18332, "testnet4", 48332, "signet", 38332, "regtest", 18443);
     /** 10,000 satoshi per virtual byte: beyond it there is a slip of units. */
     private static final int MAX_FEERATE_PER_KW = 2_500_000;
@@ -256,16 +256,25 @@ public record NodeConfig(
                 || one.getAddress().isAnyLocalAddress() || other.getAddress().isAnyLocalAddress());
     }
 
-    private static Chain chain(Settings chain, String network) {
+    static URI rpcUrl(Settings chain, String network) {
         String standard = "http://127.0.0.1:" + BITCOIN_RPC_PORTS.get(network);
-        URI url = chain.parsed("rpc-url", "empty or like " + standard,
+        return chain.parsed("rpc-url", "empty or like " + standard,
                 text -> text.isEmpty() ? URI.create(standard) : http(text));
+    }
+
+    static Optional<Path> cookieFile(Settings chain) {
         Optional<Path> cookie = file(chain, "cookie-file");
-        String user = chain.text("user");
-        if (cookie.isPresent() != user.isEmpty()) {
-            throw chain.wrong("user", cookie.isPresent() ? "empty when hub.chain.cookie-file is given"
-                    : "given, with hub.chain.password, when hub.chain.cookie-file is not");
+        if (cookie.isPresent() != chain.text("user").isEmpty()) {
+            throw chain.wrong("user", cookie.isPresent() ? "empty when " + chain.name("cookie-file") + " is given"
+                    : "given, with " + chain.name("password") + ", when " + chain.name("cookie-file") + " is not");
         }
+        return cookie;
+    }
+
+    private static Chain chain(Settings chain, String network) {
+        URI url = rpcUrl(chain, network);
+        Optional<Path> cookie = cookieFile(chain);
+        String user = chain.text("user");
         int floor = (int) chain.integer("feerate-floor-per-kw", FeeRates.FLOOR_PER_KW, MAX_FEERATE_PER_KW);
         return new Chain(url, cookie, user, chain.text("password"),
                 zmq(chain, "zmq-block"), zmq(chain, "zmq-tx"), floor,
@@ -369,7 +378,7 @@ public record NodeConfig(
                 channel.flag("zero-fee-commitments"));
     }
 
-    private static InetSocketAddress address(Settings section) {
+    static InetSocketAddress address(Settings section) {
         InetAddress host = section.parsed("host", "an address of this machine", NodeConfig::host);
         return new InetSocketAddress(host, (int) section.integer("port", 0, 65_535));
     }

@@ -39,6 +39,11 @@ final class Settings {
                 path + "." + name);
     }
 
+    /** The whole path of a setting of this section. */
+    String name(String name) {
+        return path + "." + name;
+    }
+
     long integer(String name, long min, long max) {
         String allowed = "a whole number from " + min + " to " + max;
         long value = read(path + "." + name, allowed, () -> config.getLong(name));

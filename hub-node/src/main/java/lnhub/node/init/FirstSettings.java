@@ -95,7 +95,7 @@ public record FirstSettings(String network, String alias, Optional<String> datab
                 }
                 """.formatted(quoted(network), quoted(alias), quoted(folder),
                 quoted(passphraseFile.map(Path::toString).orElse("")), addresses,
-                quoted(cookieFile.map(Path::toString).orElseGet(this::usualCookie)), journal(url));
+                quoted(cookie()), journal(url));
     }
 
     private static String journal(Optional<String> url) {
@@ -107,6 +107,11 @@ public record FirstSettings(String network, String alias, Optional<String> datab
                   # journal { kind = postgres, url = %s, user = "hub" }
                   journal.kind = h2
                 """.formatted(quoted(LOCAL_DATABASE)));
+    }
+
+    /** The path of bitcoind's cookie, as the settings have it. */
+    public String cookie() {
+        return cookieFile.map(Path::toString).orElseGet(this::usualCookie);
     }
 
     private String usualCookie() {

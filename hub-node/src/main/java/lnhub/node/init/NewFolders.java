@@ -10,11 +10,15 @@ import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import lnhub.node.DataFolder;
+import lnhub.node.seed.HubKeysFile;
 import lnhub.node.seed.SeedFile;
+import lnhub.node.signersetup.SignerFolder;
 import lnhub.ops.access.ClusterAuthority;
 import lnhub.ops.access.DataFiles;
+import lnhub.protocol.crypto.NodeSeed;
 
 /** The data folders of a new node: one, or one for each process of a cluster. No seed and no settings are replaced. */
 public final class NewFolders {
@@ -26,16 +30,25 @@ public final class NewFolders {
     private final Path root;
     private final FirstSettings settings;
     private final List<ProcessAddress> processes;
+    private final Optional<NewSigner> signer;
 
-    /** @param processes of a cluster, whose folders lie in {@code root}; none: that is the data folder itself */
-    public NewFolders(Path root, FirstSettings settings, List<ProcessAddress> processes) {
+    /**
+     * @param processes of a cluster, whose folders lie in {@code root}. With none, and no signer, that is the data
+     *                  folder itself
+     */
+    public NewFolders(Path root, FirstSettings settings, List<ProcessAddress> processes, Optional<NewSigner> signer) {
         this.root = root.toAbsolutePath().normalize();
         this.settings = settings;
         this.processes = List.copyOf(processes);
+        this.signer = signer;
+    }
+
+    public Optional<SignerFolder> signer() {
+        return signer.map(NewSigner::folder);
     }
 
     public List<Path> folders() {
-        return processes.isEmpty() ? List.of(root)
+        return processes.isEmpty() ? List.of(signer.isEmpty() ? root : root.resolve("hub"))
                 : IntStream.rangeClosed(1, processes.size()).mapToObj(number -> root.resolve("hub" + number)).toList();
     }
 
@@ -60,6 +73,9 @@ public final class NewFolders {
             throw new IOException(root + " is no folder");
         }
         requireNoSeed(root);
+        if (signer.isPresent()) {
+            signer.get().check();
+        }
         for (Path folder : folders()) {
             requireNoSeed(folder);
             if (!restores) {
@@ -71,7 +87,10 @@ public final class NewFolders {
         }
     }
 
-    private static void requireNoSeed(Path folder) throws IOException {
+    static void requireNoSeed(Path folder) throws IOException {
+        if (HubKeysFile.isIn(folder)) {
+            throw new IOException(folder + " belongs to a node with a signer: choose another --data-folder");
+        }
         if (DataFolder.hasSeed(folder)) {
             throw new IOException(folder.resolve(SeedFile.NAME)
                     + " exists, and a seed is never overwritten: choose another --data-folder");
@@ -81,9 +100,10 @@ public final class NewFolders {
     /**
      * The seeds come last: where something else fails, the same command can be given again.
      *
+     * @param stored the file of {@code seed}, which may be encrypted
      * @return the files of settings that were there, and have stayed
      */
-    public List<Path> write(SeedFile seed) throws IOException, GeneralSecurityException {
+    public List<Path> write(SeedFile stored, NodeSeed seed) throws IOException, GeneralSecurityException {
         List<Path> kept = new ArrayList<>();
         List<Path> folders = folders();
         for (int i = 0; i < folders.size(); i++) {
@@ -93,18 +113,23 @@ public final class NewFolders {
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                 kept.add(file);
             } else {
-                write(file, processes.isEmpty() ? settings.alone(root)
-                        : settings.member(folders.get(i), processes.get(i)), true);
+                write(file, (processes.isEmpty() ? settings.alone(folders.get(i))
+                        : settings.member(folders.get(i), processes.get(i))) + signer.map(NewSigner::settings)
+                        .map(first -> SignerFolder.hubSetting(first.host(), first.port())).orElse(""), true);
             }
         }
         if (!processes.isEmpty()) {
             writeCertificates(folders);
         }
+        if (signer.isPresent()) {
+            kept.addAll(signer.get().write(stored, seed, folders));
+            return kept;
+        }
         for (Path folder : folders) {
             // A first start there would make a seed too.
             try (DataFolder _ = DataFolder.open(folder)) {
                 requireNoSeed(folder);
-                seed.write(folder.resolve(SeedFile.NAME));
+                stored.write(folder.resolve(SeedFile.NAME));
             }
         }
         return kept;
