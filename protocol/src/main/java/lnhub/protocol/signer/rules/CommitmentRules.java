@@ -11,6 +11,7 @@ import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.signer.Rule;
 import lnhub.protocol.signer.SignerRequest;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.signer.rules.SignedChannel.Version;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.CommitmentHtlc;
@@ -116,7 +117,7 @@ record CommitmentRules(Draft draft, ChannelDraft channel) {
         if (funding.validated() < number) {
             draft.require(Rule.PEER_SIGNATURE, Secp256k1.verify(terms.build(point).sighash(), request.signature(),
                     funding.output().remoteKey()), "the peer's signature of our commitment %d is invalid", number);
-            channel.put(funding.validated(number));
+            channel.put(funding.validated(number, request.signature()));
         }
     }
 
@@ -148,6 +149,15 @@ record CommitmentRules(Draft draft, ChannelDraft channel) {
             channel.put(funding.committed(0));
             publish(known, funding);
         });
+    }
+
+    /** The latest that the peer has signed on the funding. */
+    Optional<Unsigned.LocalCommitment> latestLocal() {
+        SignedFunding funding = channel.funding();
+        return channel.version(Side.LOCAL, funding.validated()).filter(_ -> channel.spend.isEmpty())
+                .flatMap(version -> funding.signature().map(signature -> new Unsigned.LocalCommitment(
+                        new SignerRequest.ValidateLocalCommitment(channel.terms(Side.LOCAL, version, funding),
+                                List.of(), signature, List.of()), version.point())));
     }
 
     void publish(Version version, SignedFunding funding) {

@@ -111,7 +111,8 @@ record OpeningRules(Draft draft) {
                 draft.context.keys(ref).commitmentPoint(all.localNumber()));
         SignedFunding funding = new SignedFunding(all.funding().output(), Optional.empty(),
                 all.funding().splicedSat().localSat(), List.of(), SignedFunding.Stage.SIGNED,
-                state instanceof AwaitingSignature ? -1 : all.localNumber(), 0,
+                state instanceof AwaitingSignature ? -1 : all.localNumber(),
+                Optional.of(all.funding().signature()), 0,
                 all.funding().shortChannelId().map(ShortChannelId::blockHeight).orElse(0));
         ChannelDraft channel = draft.edit(new SignedChannel(all.params(), state.funded().openedAtHeight(),
                 List.of(funding), List.of(local), remote, all.secrets(), List.of(),

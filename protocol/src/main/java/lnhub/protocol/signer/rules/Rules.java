@@ -13,6 +13,7 @@ import lnhub.protocol.interactivetx.SharedTransaction;
 import lnhub.protocol.signer.Rule;
 import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.signer.SignerStatus;
+import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.signer.WalletRequest;
 import lnhub.protocol.transactions.CommitmentTerms;
 import lnhub.protocol.transactions.OutPoint;
@@ -167,6 +168,15 @@ public final class Rules {
         // Payments that are under way may exceed the budget, and are no reason to stop.
         return new Outcome(adopted.rows().stream().filter(row -> !(row instanceof Budgets)).toList(),
                 adopted.refusal());
+    }
+
+    /**
+     * With which the operator closes a channel when neither the hub nor the peer will. Its requests are decided like
+     * the hub's. Empty if the channel is unknown or closed, or the peer has signed nothing yet.
+     */
+    public Optional<Unsigned.LocalCommitment> latestCommitment(ChannelRef ref) {
+        Draft draft = new Draft(state, context, enforced);
+        return state.channel(ref).flatMap(known -> new CommitmentRules(draft, draft.edit(known)).latestLocal());
     }
 
     /** Raises a budget once, for 24 hours. @param fees whether it is that of fees */

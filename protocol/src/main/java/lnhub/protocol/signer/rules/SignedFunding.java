@@ -2,6 +2,7 @@ package lnhub.protocol.signer.rules;
 
 import java.util.List;
 import java.util.Optional;
+import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
@@ -13,11 +14,13 @@ import lnhub.protocol.transactions.TransactionOutput;
  * @param splicedSat what our balance has here more than on the first funding
  * @param walletInputs of a splice: what it was charged for, and the wallet may sign
  * @param validated the latest commitment of ours that the peer has signed on it; -1 if none
+ * @param signature the peer's of that commitment. The hub may withhold its copy, and the peer never close
  * @param mostBurntSat the most that any commitment of the peer's on it leaves to miners. A penalty cannot take that
  * @param height of the block that has it, once that is buried; else 0
  */
 public record SignedFunding(FundingOutput output, Optional<OutPoint> parent, long splicedSat,
-        List<OutPoint> walletInputs, Stage stage, long validated, long mostBurntSat, int height) {
+        List<OutPoint> walletInputs, Stage stage, long validated, Optional<Signature> signature, long mostBurntSat,
+        int height) {
 
     /** What has our signature. */
     public enum Stage {
@@ -30,7 +33,7 @@ public record SignedFunding(FundingOutput output, Optional<OutPoint> parent, lon
     }
 
     static SignedFunding first(FundingOutput output) {
-        return new SignedFunding(output, Optional.empty(), 0, List.of(), Stage.SIGNED, -1, 0, 0);
+        return new SignedFunding(output, Optional.empty(), 0, List.of(), Stage.SIGNED, -1, Optional.empty(), 0, 0);
     }
 
     public OutPoint outPoint() {
@@ -54,21 +57,22 @@ public record SignedFunding(FundingOutput output, Optional<OutPoint> parent, lon
 
     SignedFunding committed(long burntSat) {
         return new SignedFunding(output, parent, splicedSat, walletInputs,
-                stage == Stage.ADDED ? Stage.COMMITTED : stage, validated, Math.max(mostBurntSat, burntSat), height);
-    }
-
-    SignedFunding signed() {
-        return new SignedFunding(output, parent, splicedSat, walletInputs, Stage.SIGNED, validated, mostBurntSat,
+                stage == Stage.ADDED ? Stage.COMMITTED : stage, validated, signature, Math.max(mostBurntSat, burntSat),
                 height);
     }
 
-    SignedFunding validated(long number) {
-        return new SignedFunding(output, parent, splicedSat, walletInputs, stage, Math.max(validated, number),
+    SignedFunding signed() {
+        return new SignedFunding(output, parent, splicedSat, walletInputs, Stage.SIGNED, validated, signature,
+                mostBurntSat, height);
+    }
+
+    SignedFunding validated(long number, Signature ofPeer) {
+        return new SignedFunding(output, parent, splicedSat, walletInputs, stage, number, Optional.of(ofPeer),
                 mostBurntSat, height);
     }
 
     SignedFunding at(int buriedHeight) {
-        return new SignedFunding(output, parent, splicedSat, walletInputs, stage, validated, mostBurntSat,
+        return new SignedFunding(output, parent, splicedSat, walletInputs, stage, validated, signature, mostBurntSat,
                 buriedHeight);
     }
 }

@@ -26,8 +26,8 @@ record SpliceCandidateRules(Draft draft, ChannelDraft channel) {
         SignedFunding parent = channel.funding();
         List<OutPoint> walletInputs = outPoints(splice, Owner.LOCAL);
         SignedFunding candidate = new SignedFunding(request.funding(), Optional.of(parent.outPoint()),
-                Math.addExact(parent.splicedSat(), request.localSat()), walletInputs, SignedFunding.Stage.ADDED, -1, 0,
-                0);
+                Math.addExact(parent.splicedSat(), request.localSat()), walletInputs, SignedFunding.Stage.ADDED, -1,
+                Optional.empty(), 0, 0);
         if (channel.fundings.stream().anyMatch(known -> known.output().equals(candidate.output())
                 && known.splicedSat() == candidate.splicedSat() && known.walletInputs().equals(walletInputs))) {
             return;
