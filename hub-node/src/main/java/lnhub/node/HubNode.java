@@ -58,6 +58,7 @@ import lnhub.node.seed.Passphrase;
 import lnhub.node.transport.Knock;
 import lnhub.node.transport.LightningTransport;
 import lnhub.node.transport.TransportSettings;
+import lnhub.node.wallet.WalletSigner;
 import lnhub.ops.access.DataFiles;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.access.ServerNames;
@@ -181,7 +182,8 @@ public final class HubNode implements RunningNode {
 
         imported.markStarted();
         system = actorSystem(journal, process, epoch, config, seed);
-        Wallet wallet = own(SharedWallet.start(Adapter.toTyped(system), new NodeWallet(config, folder, seed, chain,
+        Wallet wallet = own(SharedWallet.start(Adapter.toTyped(system), new NodeWallet(config, folder,
+                WalletSigner.local(seed, network.isMainnet()), folder.seedMade(), chain,
                 tables, membership::isListed, this::walletChanged).setup(this::outOfDate)));
         own(this::stopActors);
         whenActorsEnd(() -> stop(config.cluster().enabled() ? whyLeftOut(membership) : ACTORS_ENDED));

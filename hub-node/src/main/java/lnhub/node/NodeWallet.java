@@ -1,6 +1,5 @@
 package lnhub.node;
 
-import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -19,9 +18,9 @@ import lnhub.node.wallet.BitcoindWallet;
 import lnhub.node.wallet.DatabaseWalletStore;
 import lnhub.node.wallet.SeedWallet;
 import lnhub.node.wallet.TransactionLog;
+import lnhub.node.wallet.WalletSigner;
 import lnhub.persistence.tables.WalletTransactions;
 import lnhub.protocol.channel.limits.ClaimWeight;
-import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.units.Bytes32;
 
 /** How a process opens the node's wallet when it becomes the wallet's owner. */
@@ -29,7 +28,7 @@ final class NodeWallet {
     private final NodeConfig config;
     private final Networks network;
     private final DataFolder folder;
-    private final NodeSeed seed;
+    private final WalletSigner signer;
     /** Read at the start: the folder's disk may have failed when the wallet comes here. */
     private final Optional<Instant> seedMade;
     private final Chain chain;
@@ -41,13 +40,13 @@ final class NodeWallet {
      * @param folder  where a wallet's file of an earlier version may be
      * @param changed told which transactions were written down anew
      */
-    NodeWallet(NodeConfig config, DataFolder folder, NodeSeed seed, Chain chain, DataSource tables,
-            DatabaseWalletStore.Place place, Consumer<Bytes32> changed) throws IOException {
+    NodeWallet(NodeConfig config, DataFolder folder, WalletSigner signer, Optional<Instant> seedMade, Chain chain,
+            DataSource tables, DatabaseWalletStore.Place place, Consumer<Bytes32> changed) {
         this.config = config;
         this.network = Networks.of(config.network());
         this.folder = folder;
-        this.seed = seed;
-        this.seedMade = folder.seedMade();
+        this.signer = signer;
+        this.seedMade = seedMade;
         this.chain = chain;
         this.tables = tables;
         this.place = place;
@@ -57,7 +56,7 @@ final class NodeWallet {
     /** @param takenOver see there */
     SharedWallet.Setup setup(Consumer<Throwable> takenOver) {
         return new SharedWallet.Setup("wallet", this::open, new Addresses(network.bitcoin())::script, takenOver,
-                WalletTimes.STANDARD);
+                WalletTimes.STANDARD, signer.validates());
     }
 
     /** What channels were promised for the HTLCs that they have taken is not spent meanwhile, see WalletShare. */
@@ -71,8 +70,7 @@ final class NodeWallet {
 
     private Wallet open(Runnable takenOver) throws Exception {
         return switch (config.chain().wallet()) {
-            case SEED -> SeedWallet.open(chain, seed.walletAccount(network.isMainnet()),
-                    Optional.of(seed.taprootAccount(network.isMainnet())), network.bitcoin(),
+            case SEED -> SeedWallet.open(chain, signer, network.bitcoin(),
                     () -> seedMade.map(day -> BirthHeight.of(chain, day)).orElse(0),
                     store("seed", "wallet.dat", takenOver),
                     TransactionLog.open(new WalletTransactions(tables), InstantSource.system(), changed),

@@ -21,6 +21,7 @@ import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.chain.RegtestChain;
 import lnhub.node.sandbox.chain.RegtestServer;
 import lnhub.node.seed.Passphrase;
+import lnhub.node.wallet.WalletSigner;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Schema;
 import org.bitcoinj.base.BitcoinNetwork;
@@ -53,8 +54,9 @@ class WalletBesideABrokenDiskTest {
         seed = data.path().resolve("seed.txt");
         NodeConfig config = NodeConfig.of(NodeConfig.read(
                 Files.writeString(folder.resolve("node.conf"), "hub.chain { user = u, password = p }")));
-        opener = new NodeWallet(config, data, data.seed(new SecureRandom(), Passphrase.of(Optional.empty())),
-                chain, tables, () -> true, _ -> { })
+        opener = new NodeWallet(config, data,
+                WalletSigner.local(data.seed(new SecureRandom(), Passphrase.of(Optional.empty())), false),
+                data.seedMade(), chain, tables, () -> true, _ -> { })
                 .setup(_ -> { }).opener();
     }
 

@@ -18,7 +18,7 @@ import lnhub.protocol.units.Bytes32;
  * The hub's own money on chain. Fee rates are in satoshi per 1000 weight units and at least
  * {@link FeeRates#FLOOR_PER_KW}; a stage fails with {@link InsufficientFunds} when the coins do not suffice, with
  * {@link IllegalArgumentException} when an argument cannot be used, with {@link ChainException} when the chain does
- * not answer.
+ * not answer, and with {@link SignerFailure} when a signer refuses or is away.
  */
 public interface Wallet extends AutoCloseable {
     /** The request of a payment that nobody will ask for again. */
@@ -67,6 +67,16 @@ public interface Wallet extends AutoCloseable {
     /** The same, from whatever coins the wallet chooses. */
     default CompletionStage<FundedTransaction> fund(Bytes scriptPubkey, long amountSat, int feeratePerKw) {
         return fund(scriptPubkey, amountSat, feeratePerKw, CoinChoice.ANY);
+    }
+
+    /**
+     * Whether {@link #fund} leaves its transaction unsigned: a validating signer signs a channel's funding only after
+     * the peer has signed our first commitment. Unless it is only a template, the caller passes it to {@link #keep}
+     * before the peer hears of it, and to {@link #signFeeInputs} to publish it. All inputs are segwit, so the txid
+     * stays.
+     */
+    default boolean signsAtPublication() {
+        return false;
     }
 
     /**
@@ -148,8 +158,9 @@ public interface Wallet extends AutoCloseable {
     CompletionStage<List<Lease>> leases();
 
     /**
-     * The coins of a signed transaction are locked for it from now on, as if {@link #fund} had made it: until it
+     * The coins of a transaction are locked for it from now on, as if {@link #fund} had made it: until it
      * confirms or is released. Fails with {@link IllegalArgumentException} when that name has not leased all of them.
+     * For an unsigned funding the signer sets aside what it will cost; if it does not, the coins are released.
      */
     CompletionStage<Void> keep(Bytes32 name, FundedTransaction transaction);
 
@@ -220,12 +231,16 @@ public interface Wallet extends AutoCloseable {
     }
 
     /**
-     * A signed transaction of ours.
+     * A transaction of ours: signed, but for a funding that the wallet {@link #signsAtPublication}.
      *
      * @param txid        in internal byte order
      * @param outputIndex of the output that was asked for; the other one, if any, is our change
      */
     record FundedTransaction(Bytes signedTx, Bytes32 txid, int outputIndex, long feeSat) {
+        public FundedTransaction signed(Bytes withWitnesses) {
+            return new FundedTransaction(withWitnesses, txid, outputIndex, feeSat);
+        }
+
         /** Of the output that was asked for. */
         public Bytes script() {
             return ChainTransaction.parse(signedTx).outputs().get(outputIndex).scriptPubkey();

@@ -9,6 +9,7 @@ import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.InsufficientFunds;
+import lnhub.actors.chain.SignerFailure;
 import lnhub.protocol.onion.HopPayload;
 
 /** What the operator is told that can do something about it. */
@@ -64,6 +65,8 @@ public final class Refusals {
         return switch (failure) {
             case InsufficientFunds funds -> precondition("the wallet " + funds.getMessage());
             case ChainException chain -> unavailable("the chain cannot be asked: " + chain.getMessage());
+            case SignerFailure signer when signer.isAway() -> unavailable(signer.getMessage());
+            case SignerFailure signer -> precondition(signer.getMessage());
             case IllegalArgumentException argument -> invalid(argument.getMessage());
             default -> failure;
         };

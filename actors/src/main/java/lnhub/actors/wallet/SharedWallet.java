@@ -41,6 +41,7 @@ public final class SharedWallet implements Wallet {
     private final ActorRef<AskerMessage> asker;
     private final Function<String, Bytes> scripts;
     private final WalletTimes times;
+    private final boolean signsAtPublication;
     private volatile LongSupplier feeReserve = () -> 0;
     private volatile boolean closed;
 
@@ -52,14 +53,21 @@ public final class SharedWallet implements Wallet {
      * @param scripts   the output script of an address; throws {@link IllegalArgumentException}
      * @param takenOver told when another member keeps the wallet though this one is its owner: this one was away for
      *                  too long, or is alone in a cluster of its own, and should end
+     * @param signsAtPublication see {@link Wallet#signsAtPublication}
      */
     public record Setup(String name, WalletOpener opener, Function<String, Bytes> scripts,
-            Consumer<Throwable> takenOver, WalletTimes times) {
+            Consumer<Throwable> takenOver, WalletTimes times, boolean signsAtPublication) {
+        /** For a wallet that has its keys. */
+        public Setup(String name, WalletOpener opener, Function<String, Bytes> scripts, Consumer<Throwable> takenOver,
+                WalletTimes times) {
+            this(name, opener, scripts, takenOver, times, false);
+        }
     }
 
     private SharedWallet(ActorSystem<?> system, Setup setup) {
         this.scripts = setup.scripts();
         this.times = setup.times();
+        this.signsAtPublication = setup.signsAtPublication();
         ActorRef<OwnerMessage> proxy = ClusterSingleton.get(system).init(SingletonActor.of(
                 WalletOwner.create(takenOver -> open(setup.opener(), takenOver), setup.takenOver(), times),
                 setup.name()).withStopMessage(new OwnerMessage.End())
@@ -149,6 +157,11 @@ public final class SharedWallet implements Wallet {
         WalletRequest.Fund fund = new WalletRequest.Fund(scriptPubkey, amountSat, feeratePerKw);
         return one(coins.isAny() ? fund : new WalletRequest.FundFrom(fund, coins), WalletAnswer.Made.class,
                 WalletAnswer.Made::transaction);
+    }
+
+    @Override
+    public boolean signsAtPublication() {
+        return signsAtPublication;
     }
 
     @Override

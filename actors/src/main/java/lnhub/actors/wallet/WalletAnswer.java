@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.InsufficientFunds;
+import lnhub.actors.chain.SignerFailure;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.WalletTakenOver;
 import lnhub.protocol.sweep.SweepOrder;
@@ -76,7 +77,7 @@ sealed interface WalletAnswer {
     record Failed(boolean argument, String message) implements Failure {
         @Override
         public RuntimeException exception() {
-            return argument ? new IllegalArgumentException(message) : new IllegalStateException(message);
+            return argument ? new IllegalArgumentException(message) : SignerFailure.orOther(message);
         }
     }
 

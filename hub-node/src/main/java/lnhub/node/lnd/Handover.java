@@ -28,6 +28,7 @@ import lnhub.persistence.tables.LndImportTable.State;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wallet.WalletAccounts;
 
 /**
  * Moves the channels between lnd's database and the hub's, so that after a kill at any point at most one of the two can
@@ -107,7 +108,7 @@ public final class Handover implements AutoCloseable {
         progress.accept("lnd's database is disabled");
         List<ImportedChannel> channels = node.channels();
         List<Bytes> closeScripts =
-                SeedWallet.closingScripts(seed.walletAccount(node.network().isMainnet()), channels.size());
+                SeedWallet.closingScripts(WalletAccounts.of(seed, node.network().isMainnet()), channels.size());
         boolean written = imports.complete(id, writer -> {
             for (Map.Entry<Integer, Integer> next : node.lnd().nextKeyIndexes().entrySet()) {
                 writer.nextKeyIndex(next.getKey(), next.getValue());

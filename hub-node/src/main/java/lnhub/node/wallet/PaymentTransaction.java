@@ -4,35 +4,26 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import lnhub.actors.chain.FeeRates;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.node.bitcoind.BitcoinRules;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
-import org.bitcoinj.base.Coin;
-import org.bitcoinj.base.Sha256Hash;
-import org.bitcoinj.core.Transaction;
-import org.bitcoinj.core.TransactionInput;
-import org.bitcoinj.core.TransactionOutPoint;
-import org.bitcoinj.core.TransactionOutput;
 
 /**
- * A signed transaction from the wallet's coins to one script, with change to the wallet. Inputs and outputs are in
+ * An unsigned transaction from the wallet's coins to one script, with change to the wallet. Inputs and outputs are in
  * BIP 69's order, which does not give away which output is the change; it can be replaced (BIP 125).
  */
 record PaymentTransaction(FundedTransaction funded, List<OutPoint> inputs) {
-    private static final long REPLACEABLE = 0xFFFFFFFDL;
+    private static final int REPLACEABLE = 0xFFFFFFFD;
     private static final int MAX_SCRIPT = 10_000;
     /** A bound far above any real one (10,000 sat per virtual byte), against a slip of units. */
     static final int MAX_FEERATE_PER_KW = 2_500_000;
-
-    private record Payment(long amountSat, Bytes script) {
-    }
 
     Bytes32 txid() {
         return funded.txid();
@@ -55,37 +46,23 @@ record PaymentTransaction(FundedTransaction funded, List<OutPoint> inputs) {
     }
 
     /** @param partsSat further outputs to the wallet itself @param promised as for {@link WalletKeys#takeChange} */
-    static PaymentTransaction sign(CoinSelection selection, List<Long> partsSat, WalletKeys keys,
+    static PaymentTransaction of(CoinSelection selection, List<Long> partsSat, WalletKeys keys,
             Stream<Bytes> promised, Bytes script, long amountSat) {
         List<OwnOutput> coins = new ArrayList<>(selection.coins());
         coins.sort(Comparator.comparing((OwnOutput coin) -> coin.outPoint().txid().reversed())
                 .thenComparing(coin -> coin.outPoint().index()));
-        Payment asked = new Payment(amountSat, script);
-        List<Payment> payments = new ArrayList<>(List.of(asked));
+        TransactionOutput asked = new TransactionOutput(amountSat, script);
+        List<TransactionOutput> payments = new ArrayList<>(List.of(asked));
         List<Long> changeSat = Stream.concat(Stream.of(selection.changeSat()), partsSat.stream())
                 .filter(sat -> sat > 0).toList();
         Iterator<Bytes> change = keys.takeChange(changeSat.size(), promised).iterator();
-        changeSat.forEach(sat -> payments.add(new Payment(sat, change.next())));
-        payments.sort(Comparator.comparingLong(Payment::amountSat).thenComparing(Payment::script));
-        Transaction tx = unsigned(coins, payments);
-        WitnessSigning.sign(tx, IntStream.range(0, coins.size()).boxed().collect(Collectors.toMap(i -> i, coins::get)),
-                keys, coins.stream().collect(Collectors.toMap(OwnOutput::outPoint, OwnOutput::output))::get);
-        FundedTransaction funded = new FundedTransaction(Bytes.wrap(tx.serialize()),
-                Bytes32.wrap(tx.getTxId().serialize()), payments.indexOf(asked), selection.feeSat());
+        changeSat.forEach(sat -> payments.add(new TransactionOutput(sat, change.next())));
+        payments.sort(Comparator.comparingLong(TransactionOutput::amountSat)
+                .thenComparing(TransactionOutput::scriptPubkey));
+        UnsignedTransaction tx = new UnsignedTransaction(UnsignedTransaction.DEFAULT_VERSION,
+                coins.stream().map(coin -> new UnsignedTransaction.Input(coin.outPoint(), REPLACEABLE)).toList(),
+                payments, 0);
+        var funded = new FundedTransaction(tx.encode(), tx.txid(), payments.indexOf(asked), selection.feeSat());
         return new PaymentTransaction(funded, coins.stream().map(OwnOutput::outPoint).toList());
-    }
-
-    private static Transaction unsigned(List<OwnOutput> coins, List<Payment> payments) {
-        Transaction tx = new Transaction();
-        tx.setVersion(2);
-        for (OwnOutput coin : coins) {
-            Sha256Hash txid = Sha256Hash.wrap(coin.outPoint().txid().reversed().toArray());
-            tx.addInput(new TransactionInput(tx, new byte[0],
-                    new TransactionOutPoint(Integer.toUnsignedLong(coin.outPoint().index()), txid), REPLACEABLE));
-        }
-        for (Payment payment : payments) {
-            tx.addOutput(new TransactionOutput(tx, Coin.valueOf(payment.amountSat), payment.script.toArray()));
-        }
-        return tx;
     }
 }

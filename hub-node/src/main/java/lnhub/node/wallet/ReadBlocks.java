@@ -8,7 +8,7 @@ import java.util.OptionalInt;
 import java.util.function.IntFunction;
 import lnhub.actors.chain.Block;
 import lnhub.actors.chain.Tip;
-import lnhub.node.wallet.WalletKeys.Branch;
+import lnhub.protocol.wallet.Branch;
 import lnhub.node.wallet.WalletState.Pass;
 
 /** How far a {@link SeedWallet} has read the chain, and for which addresses. For one thread at a time. */

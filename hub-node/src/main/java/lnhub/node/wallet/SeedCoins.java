@@ -20,17 +20,18 @@ import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.Balance;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.chain.Wallet.Lease;
-import lnhub.node.wallet.WalletKeys.Branch;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
-import lnhub.protocol.transactions.AddressSignature;
+import lnhub.protocol.signer.WalletRequest.KeyPath;
+import lnhub.protocol.signer.WalletRequest.SignTransaction;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
-import org.bitcoinj.crypto.DeterministicKey;
+import lnhub.protocol.wallet.Branch;
+import lnhub.protocol.wallet.WalletAccounts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,15 +61,11 @@ final class SeedCoins {
     record Shown(Unspent output, boolean locked) {
     }
 
-    SeedCoins(DeterministicKey account, WalletStore store, LedgerListener listener) {
-        this(new WalletKeys(account), store, listener);
-    }
-
-    SeedCoins(WalletKeys keys, WalletStore store, LedgerListener listener) {
-        this.keys = keys;
+    SeedCoins(WalletAccounts accounts, WalletStore store, LedgerListener listener) {
+        this.keys = new WalletKeys(accounts);
         this.listener = listener;
         this.ledger = new WalletLedger(keys, listener);
-        WalletState state = new WalletState(store, keys.accountId());
+        WalletState state = new WalletState(store, accounts.id());
         WalletState.Content content = state.take();
         keys.advance(Branch.EXTERNAL, content.own().nextExternal());
         keys.changeFrom(content.own().nextInternal());
@@ -298,7 +295,7 @@ final class SeedCoins {
                 .filter(coin -> choice.allows(coin.outPoint(), tipHeight - coin.height() + 1)).toList());
     }
 
-    /** Chooses coins, signs, and has the reservation stored before it returns. */
+    /** Chooses coins, and has the reservation stored before it returns. */
     synchronized PaymentTransaction reserve(Bytes script, long amountSat, int feeratePerKw, CoinChoice choice) {
         reservedCoins.requireRoom();
         List<OwnOutput> free = free(reservedCoins.all());
@@ -311,7 +308,7 @@ final class SeedCoins {
         List<Long> partsSat = crowded ? List.of() : SplitChange.parts(selection.changeSat(), free.stream()
                 .filter(coin -> !selection.coins().contains(coin)).mapToLong(OwnOutput::amountSat),
                 reserveSat, feeratePerKw);
-        PaymentTransaction payment = PaymentTransaction.sign(
+        PaymentTransaction payment = PaymentTransaction.of(
                 selection.without(partsSat, feeratePerKw).keeping(purse, amountSat, reserveSat), partsSat, keys,
                 reservedCoins.scripts(), script, amountSat);
         reservedCoins.put(new WalletState.Funded(
@@ -327,7 +324,8 @@ final class SeedCoins {
         WalletState.Funded entry = reservedCoins.funded(payment.txid()).orElseThrow(
                 () -> new IllegalStateException("the payment was released before it was published"));
         try {
-            reservedCoins.put(new WalletState.Funded(payment, entry.tx(), Optional.of(request)));
+            reservedCoins.put(new WalletState.Funded(payment, ChainTransaction.parse(payment.signedTx()),
+                    Optional.of(request)));
         } catch (RuntimeException notKept) {
             // Nobody will publish or release it; that its coins are free the next write says.
             reservedCoins.removeIf(known -> known.equals(entry));
@@ -369,9 +367,8 @@ final class SeedCoins {
         ledger.remove(txid, child -> reservedCoins.funded(child).isPresent());
     }
 
-    synchronized Bytes signMessage(Bytes script, Bytes message) {
-        return AddressSignature.sign(message, keys.internalKey(keys.path(script).orElseThrow(() ->
-                new IllegalArgumentException("the address is not one of the wallet"))));
+    synchronized Optional<KeyPath> path(Bytes script) {
+        return keys.path(script);
     }
 
     /** A transaction that a mempool or a block has had, or that the wallet publishes. */
@@ -462,8 +459,20 @@ final class SeedCoins {
     }
 
     /** @param others those of {@link #unknownToSign} */
-    synchronized Bytes sign(Bytes transaction, Optional<ChainTransaction> parent,
+    synchronized SignTransaction toSign(Bytes transaction, Optional<ChainTransaction> parent,
             Map<OutPoint, TransactionOutput> others) {
-        return WitnessSigning.signBare(transaction, parent, keys, spent -> own(spent, parent), others);
+        return WitnessSigning.request(transaction, parent, spent -> own(spent, parent), others);
+    }
+
+    /** The signed form of a transaction, if it is a funding that was signed before, or has been seen. */
+    synchronized Optional<Bytes> signedBefore(Bytes32 txid) {
+        return reservedCoins.funded(txid).map(WalletState.Funded::tx).or(() -> seen(txid))
+                .filter(tx -> !tx.isUnsigned()).map(ChainTransaction::raw);
+    }
+
+    /** Stores the witnesses of a funding that was reserved without them. Any other transaction is ignored. */
+    synchronized void signed(ChainTransaction tx) {
+        reservedCoins.funded(tx.txid()).filter(entry -> entry.tx().isUnsigned()).ifPresent(entry -> reservedCoins.put(
+                new WalletState.Funded(entry.funded().signed(tx.raw()), tx, entry.payment())));
     }
 }

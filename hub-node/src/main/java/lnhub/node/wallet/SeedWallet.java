@@ -16,14 +16,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.PaymentName;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.wallet.FeeUtxos;
 import lnhub.actors.wallet.Sweeper;
-import lnhub.node.wallet.WalletKeys.Branch;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
@@ -32,23 +31,23 @@ import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.Taproot;
-import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wallet.Branch;
+import lnhub.protocol.wallet.WalletAccounts;
+import lnhub.protocol.wallet.WatchedScripts;
 import org.bitcoinj.base.BitcoinNetwork;
 import org.bitcoinj.base.SegwitAddress;
-import org.bitcoinj.crypto.DeterministicKey;
 
 /**
- * The hub's coins, kept by the keys of {@link WalletKeys} in this process. Beside the chain there is a small store
+ * The hub's coins, of which a {@link WalletSigner} has the keys. Beside the chain there is a small store
  * (see {@link WalletState}) with the keys handed out, the coins reserved, and those that the chain had some blocks ago:
  * from there it is read on at a start, and all that has to do with coins waits for that. Only coins in a block are
  * spent, and each is looked up in the chain's and the mempool's view before a transaction is handed out, so that even a
  * wallet restored without its store does not spend what it has published before.
  */
 public final class SeedWallet implements Wallet, FeeUtxos {
-    /** How many unused addresses in a row a rescan looks past, unless it is told more: as many as lnd. */
-    public static final int RECOVERY_WINDOW = 2_500;
+    public static final int RECOVERY_WINDOW = WatchedScripts.RECOVERY_WINDOW;
     /** Anybody can offer us any number of coins, and each costs a call that claims would wait behind. */
     static final int MAX_UNCONFIRMED = 500;
     /** For a child, its parent, and the coins of that. No more: a stranger can take back a crumb during each. */
@@ -58,58 +57,58 @@ public final class SeedWallet implements Wallet, FeeUtxos {
     private final BitcoinNetwork network;
     private final SeedCoins coins;
     private final SeedMempool mempool;
+    private final SeedSigning signing;
     private final Sweeper sweeper;
     private final SeedFollower follower;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     /** A request that is repeated waits for the one before: that has the coins, and the network may yet refuse it. */
     private final Map<Bytes, CompletionStage<Void>> sending = new ConcurrentHashMap<>();
 
-    private SeedWallet(Chain chain, BitcoinNetwork network, SeedCoins coins, Duration firstRoundAfter) {
+    private SeedWallet(Chain chain, WalletSigner signer, BitcoinNetwork network, SeedCoins coins,
+            Duration firstRoundAfter) {
         this.chain = chain;
         this.network = network;
         this.coins = coins;
         this.mempool = new SeedMempool(chain, coins);
+        this.signing = new SeedSigning(chain, coins, signer);
         this.sweeper = new Sweeper(chain, this, InstantSource.system(), firstRoundAfter);
         this.follower = new SeedFollower(chain, coins, mempool, sweeper, ready);
     }
 
     /**
-     * @param account     extended private key of one account (m/84'/coin'/account'), used by nothing else
-     * @param birthHeight no coin of the account is in an earlier block; asked for where nothing was read before
+     * @param signer      of accounts that nothing else uses
+     * @param birthHeight no coin of the accounts is in an earlier block; asked for where nothing was read before
      * @param store       the wallet's own; taken over here
      * @throws UncheckedIOException when what it has cannot be read or belongs to another account
      */
     public static SeedWallet open(
-            Chain chain, DeterministicKey account, BitcoinNetwork network, IntSupplier birthHeight, WalletStore store) {
-        return open(chain, account, network, birthHeight, store, LedgerListener.NOBODY, Sweeper.FIRST_ROUND_AFTER);
+            Chain chain, WalletSigner signer, BitcoinNetwork network, IntSupplier birthHeight, WalletStore store) {
+        return open(chain, signer, network, birthHeight, store, LedgerListener.NOBODY, Sweeper.FIRST_ROUND_AFTER);
     }
 
     /** The same, with a list of its transactions. */
-    public static SeedWallet open(Chain chain, DeterministicKey account, BitcoinNetwork network,
+    public static SeedWallet open(Chain chain, WalletSigner signer, BitcoinNetwork network,
             IntSupplier birthHeight, WalletStore store, TransactionLog transactions) {
-        return open(chain, account, Optional.empty(), network, birthHeight, store, transactions, RECOVERY_WINDOW);
+        return open(chain, signer, network, birthHeight, store, transactions, RECOVERY_WINDOW);
     }
 
-    /**
-     * @param taproot the account of its taproot addresses (m/86'/coin'/account')
-     * @param recoveryWindow at least {@link #RECOVERY_WINDOW}
-     */
-    public static SeedWallet open(Chain chain, DeterministicKey account, Optional<DeterministicKey> taproot,
-            BitcoinNetwork network, IntSupplier birthHeight, WalletStore store, TransactionLog transactions,
-            int recoveryWindow) {
-        SeedCoins coins = new SeedCoins(new WalletKeys(account, taproot), store, transactions.whileHeld(store));
+    /** @param recoveryWindow at least {@link #RECOVERY_WINDOW} */
+    public static SeedWallet open(Chain chain, WalletSigner signer, BitcoinNetwork network, IntSupplier birthHeight,
+            WalletStore store, TransactionLog transactions, int recoveryWindow) {
+        SeedCoins coins = new SeedCoins(signer.accounts(), store, transactions.whileHeld(store));
         coins.widenWindow(recoveryWindow);
-        return start(chain, network, birthHeight, coins, Sweeper.FIRST_ROUND_AFTER);
+        return start(chain, signer, network, birthHeight, coins, Sweeper.FIRST_ROUND_AFTER);
     }
 
-    static SeedWallet open(Chain chain, DeterministicKey account, BitcoinNetwork network,
+    static SeedWallet open(Chain chain, WalletSigner signer, BitcoinNetwork network,
             IntSupplier birthHeight, WalletStore store, LedgerListener transactions, Duration firstRoundAfter) {
-        return start(chain, network, birthHeight, new SeedCoins(account, store, transactions), firstRoundAfter);
+        SeedCoins coins = new SeedCoins(signer.accounts(), store, transactions);
+        return start(chain, signer, network, birthHeight, coins, firstRoundAfter);
     }
 
-    private static SeedWallet start(Chain chain, BitcoinNetwork network, IntSupplier birthHeight, SeedCoins coins,
-            Duration firstRoundAfter) {
-        SeedWallet wallet = new SeedWallet(chain, network, coins, firstRoundAfter);
+    private static SeedWallet start(Chain chain, WalletSigner signer, BitcoinNetwork network, IntSupplier birthHeight,
+            SeedCoins coins, Duration firstRoundAfter) {
+        SeedWallet wallet = new SeedWallet(chain, signer, network, coins, firstRoundAfter);
         wallet.follower.start(birthHeight);
         return wallet;
     }
@@ -134,10 +133,9 @@ public final class SeedWallet implements Wallet, FeeUtxos {
      * Closing scripts for channels that exist before the wallet does. They are taken from the end of those that every
      * wallet of the account watches, so that new channels get others.
      */
-    public static List<Bytes> closingScripts(DeterministicKey account, int count) {
-        WalletKeys keys = new WalletKeys(account);
-        keys.advance(Branch.CLOSING, Math.max(0, WalletKeys.CLOSING_KEYS - count));
-        return Stream.generate(() -> keys.takeNext(Branch.CLOSING)).limit(count).toList();
+    public static List<Bytes> closingScripts(WalletAccounts accounts, int count) {
+        int first = Math.max(0, WatchedScripts.CLOSING_KEYS - count);
+        return IntStream.range(first, first + count).mapToObj(accounts::closingScript).toList();
     }
 
     private String address(Bytes script) {
@@ -189,6 +187,16 @@ public final class SeedWallet implements Wallet, FeeUtxos {
 
     @Override
     public CompletionStage<FundedTransaction> fund(
+            Bytes scriptPubkey, long amountSat, int feeratePerKw, CoinChoice choice) {
+        return unsigned(scriptPubkey, amountSat, feeratePerKw, choice).thenCompose(signing::funding);
+    }
+
+    @Override
+    public boolean signsAtPublication() {
+        return signing.signer().validates();
+    }
+
+    private CompletionStage<FundedTransaction> unsigned(
             Bytes scriptPubkey, long amountSat, int feeratePerKw, CoinChoice choice) {
         try {
             PaymentTransaction.checkRequest(scriptPubkey, amountSat, feeratePerKw);
@@ -248,8 +256,8 @@ public final class SeedWallet implements Wallet, FeeUtxos {
     @Override
     public CompletionStage<FundedTransaction> send(
             Bytes32 request, Bytes scriptPubkey, long amountSat, int feeratePerKw, CoinChoice choice) {
-        return once(request, scriptPubkey, () -> fund(scriptPubkey, amountSat, feeratePerKw, choice)
-                .thenCompose(payment -> mempool.publish(request, payment)));
+        return once(request, scriptPubkey, () -> unsigned(scriptPubkey, amountSat, feeratePerKw, choice)
+                .thenCompose(signing::payment).thenCompose(payment -> mempool.publish(request, payment)));
     }
 
     private CompletionStage<FundedTransaction> once(
@@ -295,22 +303,8 @@ public final class SeedWallet implements Wallet, FeeUtxos {
 
     @Override
     public CompletionStage<Bytes> signFeeInputs(Bytes transaction, Optional<Bytes> parent) {
-        return ready.thenRun(() -> mempool.requireAnsweredParents(transaction)).thenCompose(answered -> {
-            Optional<ChainTransaction> from = parent.map(ChainTransaction::parse);
-            return outputs(coins.unknownToSign(ChainTransaction.parse(transaction), from))
-                    .thenApply(others -> coins.sign(transaction, from, others));
-        });
-    }
-
-    /** Blocks are asked first: the transaction that this one replaces has spent the outputs in the mempool. */
-    private CompletionStage<Map<OutPoint, TransactionOutput>> outputs(List<OutPoint> outPoints) {
-        Map<OutPoint, TransactionOutput> found = new ConcurrentHashMap<>();
-        return CompletableFuture.allOf(outPoints.stream().map(outPoint -> chain.unspentOutput(outPoint)
-                .thenCompose(mined -> mined.isPresent() ? CompletableFuture.completedFuture(mined)
-                        : chain.spendableOutput(outPoint))
-                .thenAccept(known -> known.ifPresent(output ->
-                        found.put(outPoint, new TransactionOutput(output.amountSat(), output.scriptPubkey()))))
-                .toCompletableFuture()).toArray(CompletableFuture<?>[]::new)).thenApply(_ -> found);
+        return ready.thenRun(() -> mempool.requireAnsweredParents(transaction))
+                .thenCompose(answered -> signing.inputs(transaction, parent.map(ChainTransaction::parse)));
     }
 
     @Override
@@ -336,7 +330,8 @@ public final class SeedWallet implements Wallet, FeeUtxos {
 
     @Override
     public CompletionStage<Void> keep(Bytes32 name, FundedTransaction transaction) {
-        return ready.thenAccept(synced -> coins.keep(name, transaction));
+        return ready.thenAccept(synced -> coins.keep(name, transaction))
+                .thenCompose(kept -> signing.reserve(transaction));
     }
 
     @Override
@@ -352,7 +347,7 @@ public final class SeedWallet implements Wallet, FeeUtxos {
 
     @Override
     public CompletionStage<Bytes> signMessage(Bytes scriptPubkey, Bytes message) {
-        return ready.thenApply(synced -> coins.signMessage(scriptPubkey, message));
+        return ready.thenCompose(synced -> signing.message(scriptPubkey, message));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package lnhub.node.wallet;
 
+import lnhub.protocol.wallet.Branch;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -85,7 +86,7 @@ public final class TransactionLog implements LedgerListener {
             Optional<OwnOutput> coin = own.apply(tx.outPoint(i));
             ourOutputs.set(i, coin.isPresent());
             receivedSat += coin.map(OwnOutput::amountSat).orElse(0L);
-            closing |= coin.filter(output -> output.path().branch() == WalletKeys.Branch.CLOSING).isPresent();
+            closing |= coin.filter(output -> Branch.of(output.path()) == Branch.CLOSING).isPresent();
         }
         long paidSat = tx.outputs().stream().mapToLong(TransactionOutput::amountSat).sum();
         boolean allOurs = ourInputs.cardinality() == tx.inputs().size();

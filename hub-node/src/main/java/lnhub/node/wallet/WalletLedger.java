@@ -1,5 +1,7 @@
 package lnhub.node.wallet;
 
+import lnhub.protocol.signer.WalletRequest.KeyPath;
+import lnhub.protocol.wallet.Branch;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -71,7 +73,7 @@ final class WalletLedger {
     }
 
     /** @param height of its block, 0 while it is in none */
-    record OwnOutput(OutPoint outPoint, TransactionOutput output, WalletKeys.Path path, int height, boolean coinbase) {
+    record OwnOutput(OutPoint outPoint, TransactionOutput output, KeyPath path, int height, boolean coinbase) {
 
         long amountSat() {
             return output.amountSat();
@@ -140,7 +142,7 @@ final class WalletLedger {
 
     /** A coin of a block that will not be read again. */
     void restore(WalletState.Coin coin) {
-        WalletKeys.Path path = keys.path(coin.output().scriptPubkey()).orElseThrow(
+        KeyPath path = keys.path(coin.output().scriptPubkey()).orElseThrow(
                 () -> new IllegalArgumentException("the coin " + coin.outPoint() + " is paid to no key of the wallet"));
         outputs.put(coin.outPoint(),
                 new OwnOutput(coin.outPoint(), coin.output(), path, coin.height(), coin.coinbase()));
@@ -316,8 +318,8 @@ final class WalletLedger {
     private void receive(Entry entry, OutPoint outPoint) {
         ownIn(entry.tx, outPoint).ifPresent(own -> {
             outputs.put(outPoint, new OwnOutput(outPoint, own.output, own.path, entry.height, entry.tx.isCoinbase()));
-            keys.advance(own.path.branch(), own.path.index() + 1);
-            if (entry.height > 0 && own.path.branch() == WalletKeys.Branch.INTERNAL) {
+            keys.advance(Branch.of(own.path), own.path.index() + 1);
+            if (entry.height > 0 && Branch.of(own.path) == Branch.INTERNAL) {
                 keys.changeFrom(own.path.index() + 1);
             }
         });

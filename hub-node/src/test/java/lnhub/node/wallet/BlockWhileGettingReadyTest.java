@@ -2,6 +2,7 @@ package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import lnhub.protocol.wallet.Branch;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +41,7 @@ class BlockWhileGettingReadyTest extends SeedWalletFixture {
         deposit(COIN_SAT);
         get(wallet.newAddress());
         wallet.close();
-        coins = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), new LedgerListener() {
+        coins = new SeedCoins(TestKeys.ACCOUNTS, kept.store(), new LedgerListener() {
             @Override
             public void reading(Block block) {
                 late.forEach(Runnable::run);
@@ -53,7 +54,7 @@ class BlockWhileGettingReadyTest extends SeedWalletFixture {
         regtest.generate(1, TestMoney.SCRIPT);
         get(ready);
         for (int customer = 0; customer < ADDRESSES; customer++) {
-            coins.takeScript(WalletKeys.Branch.EXTERNAL);
+            coins.takeScript(Branch.EXTERNAL);
         }
     }
 
@@ -72,7 +73,7 @@ class BlockWhileGettingReadyTest extends SeedWalletFixture {
         int tip = regtest.tip().height();
         until(() -> coins.lastRead().orElseThrow().height() == tip);
         follower.close();
-        SeedCoins next = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), LedgerListener.NOBODY);
+        SeedCoins next = new SeedCoins(TestKeys.ACCOUNTS, kept.store(), LedgerListener.NOBODY);
         for (int height = next.lastRead().orElseThrow().height() + 1; height <= tip; height++) {
             next.connect(get(chain.block(height)).orElseThrow(), false);
         }

@@ -38,7 +38,7 @@ class ChildOfARefusedPaymentTest extends SeedWalletFixture {
                             refused.complete((Bytes) arguments[0]);
                             return heard.thenApply(now -> answer);
                         }));
-        return SeedWallet.open(slow, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store());
+        return SeedWallet.open(slow, TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> 0, kept.store());
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
 import lnhub.actors.chain.InsufficientFunds;
-import lnhub.node.wallet.WalletKeys.Branch;
+import lnhub.protocol.wallet.Branch;
 import lnhub.node.wallet.WalletLedger.OwnOutput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
@@ -32,7 +32,7 @@ class CoinSelectionTest {
         for (int i = 0; i < amounts.size(); i++) {
             coins.add(new OwnOutput(new OutPoint(Bytes32.ZEROES, i),
                     new TransactionOutput(amounts.get(i), Bytes.EMPTY),
-                    new WalletKeys.Path(Branch.EXTERNAL, i), 1, false));
+                    Branch.EXTERNAL.path(i), 1, false));
         }
         return coins;
     }
@@ -77,7 +77,7 @@ class CoinSelectionTest {
     void aTaprootInputHasItsOwnWeight() {
         List<OwnOutput> taproot = List.of(new OwnOutput(new OutPoint(Bytes32.ZEROES, 0),
                 new TransactionOutput(23_450, Bytes.fromHex("5120" + "ab".repeat(32))),
-                new WalletKeys.Path(Branch.EXTERNAL, 0), 1, false));
+                Branch.EXTERNAL.path(0), 1, false));
         assertThat(CoinSelection.select(new CoinSelection.Purse(taproot, taproot, false), 23_450 - 333, 34, 750, 0)
                 .feeSat()).isEqualTo(333);
     }

@@ -2,6 +2,7 @@ package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import lnhub.protocol.wallet.Branch;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -29,8 +30,8 @@ class CrumbsWithLongWitnessesTest {
     private static final byte OP_1 = 0x51;
     private static final byte TWO_BYTES = (byte) 0xfd;
 
-    private final WalletKeys keys = new WalletKeys(WalletKeysTest.account(1, 0));
-    private final Bytes ours = keys.takeNext(WalletKeys.Branch.EXTERNAL);
+    private final WalletKeys keys = new WalletKeys(TestKeys.ACCOUNTS);
+    private final Bytes ours = keys.takeNext(Branch.EXTERNAL);
     private final WalletLedger ledger = new WalletLedger(keys, LedgerListener.NOBODY);
 
     @Test

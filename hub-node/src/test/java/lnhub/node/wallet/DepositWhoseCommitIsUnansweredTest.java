@@ -3,6 +3,7 @@ package lnhub.node.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import lnhub.protocol.wallet.Branch;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -38,10 +39,10 @@ class DepositWhoseCommitIsUnansweredTest {
             WalletTransactions table = new WalletTransactions(
                     proxy(DataSource.class, (self, method, args) -> breaking(database.getConnection())));
             TransactionLog log = TransactionLog.open(table, InstantSource.system(), told::add);
-            WalletKeys keys = new WalletKeys(WalletKeysTest.account(1, 0));
+            WalletKeys keys = new WalletKeys(TestKeys.ACCOUNTS);
             ChainTransaction deposit = new ChainTransaction(hash(1), 2,
                     List.of(new ChainTransaction.Input(new OutPoint(hash(99), 0), 0, List.of())),
-                    List.of(new TransactionOutput(70_000, keys.takeNext(WalletKeys.Branch.EXTERNAL))), 0,
+                    List.of(new TransactionOutput(70_000, keys.takeNext(Branch.EXTERNAL))), 0,
                     Bytes.fromHex("01"));
 
             log.reading(new Block(10, hash(10), hash(9), 1_010, List.of(deposit)));

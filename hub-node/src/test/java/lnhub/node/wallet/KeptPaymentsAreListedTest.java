@@ -67,7 +67,7 @@ class KeptPaymentsAreListedTest extends SeedWalletFixture {
 
     private void reopen(Chain on) throws Exception {
         wallet.close();
-        wallet = SeedWallet.open(on, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store(),
+        wallet = SeedWallet.open(on, TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> 0, kept.store(),
                 TransactionLog.open(table, InstantSource.system(), changed -> { }));
         get(wallet.balance());
     }

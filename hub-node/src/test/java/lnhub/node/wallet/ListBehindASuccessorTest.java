@@ -65,7 +65,7 @@ class ListBehindASuccessorTest extends SeedWalletFixture {
                     return method.invoke(chain, arguments);
                 });
         wallet.close();
-        wallet = SeedWallet.open(heard, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store(),
+        wallet = SeedWallet.open(heard, TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> 0, kept.store(),
                 TransactionLog.open(table, InstantSource.system(), changed -> { }));
         get(wallet.balance());
     }

@@ -25,7 +25,7 @@ class ListedAfterAnOutageTest extends SeedWalletFixture {
             Schema.migrate(database);
             WalletTransactions table = new WalletTransactions(database);
             wallet.close();
-            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
+            wallet = SeedWallet.open(chain, TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> 0,
                     kept.store(), TransactionLog.open(table, InstantSource.system(), txid -> { }));
             balance(0, 0, 0);
 

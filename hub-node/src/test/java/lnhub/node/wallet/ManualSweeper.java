@@ -19,7 +19,7 @@ final class ManualSweeper {
     }
 
     static SeedWallet seedWallet(Chain chain, WalletStore store) {
-        return SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, store,
+        return SeedWallet.open(chain, TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> 0, store,
                 LedgerListener.NOBODY, NEVER);
     }
 

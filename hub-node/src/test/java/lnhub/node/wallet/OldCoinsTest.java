@@ -73,7 +73,7 @@ class OldCoinsTest extends SeedWalletFixture {
             }
             return method.invoke(chain, arguments);
         });
-        wallet = SeedWallet.open(followed, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store(),
+        wallet = SeedWallet.open(followed, TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> 0, kept.store(),
                 TransactionLog.open(new WalletTransactions(tables), InstantSource.system(), changed -> { }));
         get(wallet.balance());
     }

@@ -30,7 +30,7 @@ class OverweightPaymentTest extends SeedWalletFixture {
         Chain silent = (Chain) Proxy.newProxyInstance(Chain.class.getClassLoader(), new Class<?>[] {Chain.class},
                 (proxy, method, arguments) -> !method.getName().equals("publish") ? method.invoke(chain, arguments)
                         : CompletableFuture.failedFuture(new ChainException(ChainException.Kind.UNREACHABLE, "away")));
-        return SeedWallet.open(silent, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store());
+        return SeedWallet.open(silent, TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> 0, kept.store());
     }
 
     @Test

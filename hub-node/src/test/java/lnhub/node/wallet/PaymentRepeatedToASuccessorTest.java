@@ -61,7 +61,7 @@ class PaymentRepeatedToASuccessorTest extends SeedWalletFixture {
                 return (Subscription) () -> { };
             }
             return method.invoke(chain, arguments);
-        }), WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store());
+        }), TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> 0, kept.store());
         return wallet;
     }
 

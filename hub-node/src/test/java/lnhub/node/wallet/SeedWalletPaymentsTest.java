@@ -96,7 +96,7 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
                         BitcoindConfig.Credentials.of("user", "secret")))) {
             assertThat(other.unconfirmed()).isEmpty();
             try (SeedWallet again = SeedWallet.open(
-                    theirs, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store())) {
+                    theirs, TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> 0, kept.store())) {
                 Recording told = new Recording();
                 theirs.subscribe(other.tip().height(), told);
                 assertThat(Recording.next(told.transactions).txid()).isEqualTo(sent.txid());
@@ -168,7 +168,7 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
                             ? chain.spendableOutput(coin).thenApply(Object.class::cast)
                             : chain.publish((Bytes) arguments[0]).thenApply(Object.class::cast));
                 });
-        wallet = SeedWallet.open(slow, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store());
+        wallet = SeedWallet.open(slow, TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> 0, kept.store());
     }
 
     /** Whoever heard that the coins do not suffice would pay otherwise, while the first request goes on with them. */
@@ -213,7 +213,7 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
                     return chain.publish((Bytes) arguments[0]).thenCompose(answer -> asked.complete(null)
                             ? mayAnswer.thenApply(now -> answer) : CompletableFuture.completedFuture(answer));
                 });
-        wallet = SeedWallet.open(late, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0, kept.store());
+        wallet = SeedWallet.open(late, TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> 0, kept.store());
         CompletionStage<FundedTransaction> first = wallet.send(Wallet.UNNAMED, TestMoney.SCRIPT, 250_000, 253);
         get(asked);
         regtest.mempoolMinimum(1_000);
@@ -256,7 +256,7 @@ class SeedWalletPaymentsTest extends SeedWalletFixture {
                     }
                     return method.invoke(chain, arguments);
                 });
-        wallet = SeedWallet.open(chainOfAFailingDatabase, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST,
+        wallet = SeedWallet.open(chainOfAFailingDatabase, TestKeys.SIGNER, BitcoinNetwork.REGTEST,
                 () -> 0, kept.store());
         assertThatThrownBy(() -> get(wallet.send(Wallet.UNNAMED, TestMoney.SCRIPT, 250_000, 2_500)))
                 .hasCauseInstanceOf(UncheckedIOException.class);

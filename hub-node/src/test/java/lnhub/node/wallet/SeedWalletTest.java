@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import fr.acinq.bitcoin.Transaction;
+import lnhub.protocol.wallet.Branch;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -152,14 +152,14 @@ class SeedWalletTest extends SeedWalletFixture {
     @ParameterizedTest
     @CsvSource({"1200, 2500, true", "2500, 2500, true", "4000, 2500, false", "4000, 4000, true"})
     void aRestoreLooksAsFarAsItsWindow(int number, int window, boolean found, @TempDir Path tables) throws Exception {
-        WalletKeys keys = new WalletKeys(WalletKeysTest.account(1, 0));
-        keys.advance(WalletKeys.Branch.EXTERNAL, number - 1);
+        WalletKeys keys = new WalletKeys(TestKeys.ACCOUNTS);
+        keys.advance(Branch.EXTERNAL, number - 1);
         wallet.close();
         kept.delete();
-        regtest.generate(1, keys.takeNext(WalletKeys.Branch.EXTERNAL));
+        regtest.generate(1, keys.takeNext(Branch.EXTERNAL));
         try (HikariDataSource database = JournalConfig.dataSource(JournalConfig.h2(tables), 2)) {
             Schema.migrate(database);
-            wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), Optional.empty(), BitcoinNetwork.REGTEST,
+            wallet = SeedWallet.open(chain, TestKeys.SIGNER, BitcoinNetwork.REGTEST,
                     () -> 0, kept.store(),
                     TransactionLog.open(new WalletTransactions(database), InstantSource.system(), _ -> { }), window);
 
@@ -177,7 +177,7 @@ class SeedWalletTest extends SeedWalletFixture {
         wallet.close();
         kept.delete();
         regtest.generate(100, TestMoney.SCRIPT);
-        SeedCoins first = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), LedgerListener.NOBODY);
+        SeedCoins first = new SeedCoins(TestKeys.ACCOUNTS, kept.store(), LedgerListener.NOBODY);
         for (int height = 0; height <= regtest.tip().height(); height++) {
             first.connect(get(chain.block(height)).orElseThrow(), false);
         }
@@ -306,7 +306,7 @@ class SeedWalletTest extends SeedWalletFixture {
         get(wallet.newAddress());
         wallet.close();
         assertThatThrownBy(() -> SeedWallet.open(
-                chain, WalletKeysTest.account(1, 1), BitcoinNetwork.REGTEST, () -> 0, kept.store()))
+                chain, WalletSigner.local(TestKeys.SEED, true), BitcoinNetwork.REGTEST, () -> 0, kept.store()))
                 .isInstanceOf(UncheckedIOException.class).hasRootCauseMessage("it belongs to another account key");
         for (String damaged : List.of("", "{", "{\"version\":2}", "[]")) {
             kept.put(damaged);
@@ -339,7 +339,7 @@ class SeedWalletTest extends SeedWalletFixture {
         deposit(500_000, 600_000);
         CompletableFuture<Void> told = new CompletableFuture<>();
         wallet.close();
-        wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
+        wallet = SeedWallet.open(chain, TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> 0,
                 kept.store(() -> told.complete(null)));
         SeedWallet late = wallet;
         balance(1_100_000, 0, 0);

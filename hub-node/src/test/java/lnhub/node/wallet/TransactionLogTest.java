@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import lnhub.actors.chain.Block;
-import lnhub.node.wallet.WalletKeys.Branch;
+import lnhub.protocol.wallet.Branch;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Schema;
 import lnhub.persistence.tables.WalletTransactions;
@@ -44,7 +44,7 @@ class TransactionLogTest {
         Schema.migrate(database);
         table = new WalletTransactions(database);
         log = TransactionLog.open(table, () -> Instant.ofEpochSecond(77), changed::add);
-        keys = new WalletKeys(WalletKeysTest.account(1, 0));
+        keys = new WalletKeys(TestKeys.ACCOUNTS);
         ledger = new WalletLedger(keys, log);
     }
 
@@ -108,9 +108,9 @@ class TransactionLogTest {
     @Test
     void aPaymentStaysAsItWasListedThoughItIsSeenAgainWithoutItsCoin() throws Exception {
         ChainTransaction deposit = tx(1, STRANGE,
-                new TransactionOutput(500_000, keys.takeNext(WalletKeys.Branch.EXTERNAL)));
+                new TransactionOutput(500_000, keys.takeNext(Branch.EXTERNAL)));
         ChainTransaction payment = tx(2, deposit.outPoint(0), new TransactionOutput(300_000, FOREIGN),
-                new TransactionOutput(199_000, keys.takeNext(WalletKeys.Branch.INTERNAL)));
+                new TransactionOutput(199_000, keys.takeNext(Branch.INTERNAL)));
         ledger.unconfirmed(deposit);
         ledger.unconfirmed(payment);
         ledger.thrownOut(deposit.txid());

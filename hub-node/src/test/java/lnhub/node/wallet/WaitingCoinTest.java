@@ -53,7 +53,7 @@ class WaitingCoinTest extends SeedWalletFixture {
         table = new WalletTransactions(database);
         wallet.close();
         WalletStore store = kept.store();
-        wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
+        wallet = SeedWallet.open(chain, TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> 0,
                 store, TransactionLog.open(table, InstantSource.system(), changed -> { }).whileHeld(store),
                 ManualSweeper.NEVER);
     }

@@ -60,7 +60,7 @@ class WalletAfterAPowerCutTest extends SeedWalletFixture {
 
     private void reopen() throws Exception {
         wallet.close();
-        wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST,
+        wallet = SeedWallet.open(chain, TestKeys.SIGNER, BitcoinNetwork.REGTEST,
                 this::birthHeight, kept.store(),
                 TransactionLog.open(table, InstantSource.system(), changed -> { }));
         get(wallet.balance());

@@ -71,7 +71,7 @@ enum WalletFault {
 
     /** The wallet of the tests' own seed, with this fault. */
     Wallet open(Chain chain, IntSupplier birthHeight, WalletStore store) {
-        return planted(SeedWallet.open(planted(chain), WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST,
+        return planted(SeedWallet.open(planted(chain), TestKeys.SIGNER, BitcoinNetwork.REGTEST,
                 birthHeight, planted(store)));
     }
 

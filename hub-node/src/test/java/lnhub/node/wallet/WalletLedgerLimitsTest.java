@@ -2,6 +2,7 @@ package lnhub.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import lnhub.protocol.wallet.Branch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** What is in no block does not fill the memory, and what gives way costs no payment its place in the list. */
 class WalletLedgerLimitsTest {
-    private final WalletKeys keys = new WalletKeys(WalletKeysTest.account(1, 0));
-    private final Bytes ours = keys.takeNext(WalletKeys.Branch.EXTERNAL);
+    private final WalletKeys keys = new WalletKeys(TestKeys.ACCOUNTS);
+    private final Bytes ours = keys.takeNext(Branch.EXTERNAL);
     private final List<Bytes32> unlisted = new ArrayList<>();
     private final List<Bytes32> absent = new ArrayList<>();
     private final WalletLedger ledger = new WalletLedger(keys, new LedgerListener() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import fr.acinq.bitcoin.Transaction;
 import fr.acinq.bitcoin.TxOut;
+import lnhub.protocol.wallet.Branch;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.InstantSource;
@@ -98,7 +99,7 @@ class WalletLossTest extends WalletFixture {
         kept.delete();
         if (interrupted) {
             mine(110, TestMoney.ADDRESS);
-            SeedCoins first = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), LedgerListener.NOBODY);
+            SeedCoins first = new SeedCoins(TestKeys.ACCOUNTS, kept.store(), LedgerListener.NOBODY);
             int tip = get(chain.tip()).height();
             for (int height = 0; height <= tip; height++) {
                 first.connect(get(chain.block(height)).orElseThrow(), false);
@@ -141,14 +142,14 @@ class WalletLossTest extends WalletFixture {
         wallet.close();
         kept.put(backup);
         if (interrupted > 0) {
-            SeedCoins first = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), LedgerListener.NOBODY);
+            SeedCoins first = new SeedCoins(TestKeys.ACCOUNTS, kept.store(), LedgerListener.NOBODY);
             int tip = get(chain.tip()).height();
             for (int height = first.lastRead().orElseThrow().height() + 1; height <= tip; height++) {
                 first.connect(get(chain.block(height)).orElseThrow(), false);
             }
             if (interrupted == 2) {
                 assertThat(first.caughtUp()).isPresent();
-                first.takeScript(WalletKeys.Branch.CLOSING);
+                first.takeScript(Branch.CLOSING);
             }
         }
         wallet = open(chain, kept);
@@ -162,7 +163,7 @@ class WalletLossTest extends WalletFixture {
         List<TxOut> deposits = deposits();
         wallet.close();
         confirm(deposits.reversed());
-        SeedCoins coins = new SeedCoins(WalletKeysTest.account(1, 0), kept.store(), LedgerListener.NOBODY);
+        SeedCoins coins = new SeedCoins(TestKeys.ACCOUNTS, kept.store(), LedgerListener.NOBODY);
         int tip = get(chain.tip()).height();
         for (int height = coins.lastRead().orElseThrow().height() + 1; height <= tip; height++) {
             coins.connect(get(chain.block(height)).orElseThrow(), false);

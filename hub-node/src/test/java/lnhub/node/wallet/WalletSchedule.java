@@ -123,7 +123,7 @@ final class WalletSchedule {
 
     private void open() throws Exception {
         WalletStore store = kept.store();
-        wallet = SeedWallet.open(chain, WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> BIRTH,
+        wallet = SeedWallet.open(chain, TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> BIRTH,
                 store, TransactionLog.open(table, CLOCK, changed -> { }).whileHeld(store), ManualSweeper.NEVER);
         chain.tell(random);
         get(wallet.balance());

@@ -196,7 +196,7 @@ class WalletStartTest {
     void itSaysWhereChannelsCloseToBeforeItHasReadTheChain() {
         InvocationHandler silent = (proxy, method, arguments) -> (Subscription) () -> { };
         wallet = SeedWallet.open((Chain) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {Chain.class}, silent), WalletKeysTest.account(1, 0), BitcoinNetwork.REGTEST, () -> 0,
+                new Class<?>[] {Chain.class}, silent), TestKeys.SIGNER, BitcoinNetwork.REGTEST, () -> 0,
                 kept.store());
         assertThat(wallet.balance().toCompletableFuture()).isNotDone();
         assertThat(wallet.closingScript().toCompletableFuture()).isCompleted();

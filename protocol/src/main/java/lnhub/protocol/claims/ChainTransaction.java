@@ -58,6 +58,11 @@ public record ChainTransaction(Bytes32 txid, int version, List<Input> inputs, Li
         return OptionalInt.empty();
     }
 
+    /** Whether no input has a witness. */
+    public boolean isUnsigned() {
+        return inputs.stream().allMatch(input -> input.witness.isEmpty());
+    }
+
     /** What was signed. */
     public UnsignedTransaction unsigned() {
         return new UnsignedTransaction(version,

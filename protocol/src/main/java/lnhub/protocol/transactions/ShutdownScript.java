@@ -58,7 +58,7 @@ public final class ShutdownScript {
         return script.length() == 22 && script.at(0) == Op.ZERO && script.at(1) == 20;
     }
 
-    private static boolean isP2wsh(Bytes script) {
+    public static boolean isP2wsh(Bytes script) {
         return script.length() == 34 && script.at(0) == Op.ZERO && script.at(1) == 32;
     }
 
