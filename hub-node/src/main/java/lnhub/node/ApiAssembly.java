@@ -2,7 +2,6 @@ package lnhub.node;
 
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
-import java.util.Optional;
 import lnhub.actors.books.BookCalls;
 import lnhub.actors.fees.FeeCalls;
 import lnhub.actors.funding.FundingAddresses;
@@ -74,7 +73,6 @@ import lnhub.ops.service.wallet.TransactionHistoryService;
 import lnhub.ops.service.wallet.TransactionService;
 import lnhub.ops.service.wallet.WalletService;
 import lnhub.ops.service.watchtowers.WatchtowerService;
-import lnhub.protocol.signer.HubKeys;
 import lnhub.protocol.signer.ToolKeys;
 
 /** Gives each service of the API its queries, and starts what uses the same queries inside the node. */
@@ -108,14 +106,14 @@ final class ApiAssembly implements AutoCloseable {
         actors.startFeeEngine();
 
         metrics = new HubMetrics(new MetricSources(figures::now, figures::claims, feerates::minimum,
-                wallet::balance, members::list, towers::stats, process.databaseChecks(), Optional.empty()));
+                wallet::balance, members::list, towers::stats, process.databaseChecks(), actors.remoteSigner()));
         PageSources page = new PageSources(new PageSources.Node(nodeQueries::info, members::list, wallet::balance,
-                channels::open, channels::pending, towers::stats, Optional.empty()),
+                channels::open, channels::pending, towers::stats, actors.remoteSigner()),
                 new PageSources.Graph(aliases::peerAliases, policies::feeRates, graph::channel),
                 new PageSources.Forwards(history::htlcs, history::latest, history::failures),
                 new PageSources.Books(books::report, books::totalsSince, books::days),
                 new PageSources.Fees(fees::overview, fees::samples));
-        ToolKeys toolKeys = new ToolKeys(HubKeys.of(actors.keys(), Optional.empty()));
+        ToolKeys toolKeys = new ToolKeys(actors.keys());
         rpcs = Rpcs.of(new StateService(),
                 new NodeService(nodeQueries, members, metrics, process, node.stop()::get),
                 new MacaroonService(access, process.upgrades()),

@@ -13,12 +13,11 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.SecureRandom;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import lnhub.node.seed.HubKeysFile;
+import lnhub.node.seed.LndKeyFile;
 import lnhub.node.seed.Passphrase;
 import lnhub.node.seed.SeedFile;
 import lnhub.ops.access.DataFiles;
@@ -66,6 +65,10 @@ public final class DataFolder implements AutoCloseable {
         if (folder.shut(SEED)) {
             LOG.warn("until now {} was open to every user who reaches that folder: it has all keys of this node",
                     path.resolve(SEED));
+        }
+        if (folder.shut(HubKeysFile.NAME)) {
+            LOG.warn("until now {} was open to every user who reaches that folder: it has the node's identity",
+                    path.resolve(HubKeysFile.NAME));
         }
         folder.shut(LOCK); // who reads it can hold it against the next start
         return folder;
@@ -137,10 +140,39 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
+    /** @throws IOException when the folder has no seed because its node's signer has it */
+    public static void requireNoSigner(Path folder) throws IOException {
+        if (!hasSeed(folder) && HubKeysFile.isIn(folder)) {
+            throw new IOException(folder + " has " + HubKeysFile.NAME + " and no seed: the node's validating signer has"
+                    + " the seed. A start needs hub.signer.address. To do without the signer, copy " + SEED
+                    + " (and " + LndKeyFile.NAME + ", if there is one) here from its folder");
+        }
+    }
+
+    /**
+     * lnd's root key counts as the seed does, since {@link HubKeys} open its file.
+     *
+     * @throws IOException unless the folder is fit for a hub with a validating signer
+     */
+    public static void requireOnlyHubKeys(Path folder) throws IOException {
+        if (!HubKeysFile.isIn(folder)) {
+            throw new IOException(folder.resolve(HubKeysFile.NAME) + " is missing, and hub.signer.address is set: check"
+                    + " hub.data-folder, or copy the file from another process of the node or the signer's machine");
+        }
+        for (String secret : List.of(SEED, LndKeyFile.NAME)) {
+            if (!Files.notExists(folder.resolve(secret), LinkOption.NOFOLLOW_LINKS)) {
+                throw new IOException(folder.resolve(secret) + " exists, and hub.signer.address is set: whoever gets"
+                        + " this machine would have the funds without the signer. Make sure that the signer has the"
+                        + " file and that you have its words, then delete it here; or remove the setting");
+            }
+        }
+    }
+
     /** The seed; a new one at the first start. A file that cannot be read is an error, never a reason for a new one. */
     NodeSeed seed(SecureRandom random, Passphrase passphrase) throws IOException {
         Path file = path.resolve(SEED);
         if (!hasSeed(path)) {
+            requireNoSigner(path);
             requireNoJournal(path);
             if (passphrase.isGiven()) {
                 throw new IOException(file + " is missing, and a passphrase is given for it: put the node's seed"
@@ -153,11 +185,6 @@ public final class DataFolder implements AutoCloseable {
             LOG.warn("a passphrase is given, but {} is not encrypted: run \"hub seed encrypt\"", file);
         }
         return seed.open(passphrase);
-    }
-
-    /** When the seed was made, if its file says so. */
-    Optional<Instant> seedMade() throws IOException {
-        return SeedFile.read(path.resolve(SEED)).made().map(day -> day.atStartOfDay().toInstant(ZoneOffset.UTC));
     }
 
     @Override

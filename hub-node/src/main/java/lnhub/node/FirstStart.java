@@ -2,6 +2,7 @@ package lnhub.node;
 
 import com.typesafe.config.Config;
 import com.zaxxer.hikari.HikariDataSource;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -18,10 +19,16 @@ final class FirstStart {
 
     /**
      * @param journal the settings of the database, which is asked only if there is no seed
+     * @throws IOException when the keys in the data folder do not fit hub.signer.address
      * @throws IllegalStateException when the seed of a node is missing, or a new one would be for mainnet
      */
     static void check(NodeConfig config, Config journal, Duration databaseWithin)
-            throws SQLException, InterruptedException {
+            throws IOException, SQLException, InterruptedException {
+        if (config.signer().isPresent()) {
+            DataFolder.requireOnlyHubKeys(config.dataFolder());
+            return;
+        }
+        DataFolder.requireNoSigner(config.dataFolder());
         Path seed = config.dataFolder().resolve(DataFolder.SEED);
         if (!Files.notExists(seed)) {
             return;

@@ -53,12 +53,9 @@ import lnhub.node.membership.DatabaseEpoch;
 import lnhub.node.membership.Membership;
 import lnhub.node.membership.OlderDatabaseOnce;
 import lnhub.node.membership.VersionWatch;
-import lnhub.node.seed.LndKeyFile;
-import lnhub.node.seed.Passphrase;
 import lnhub.node.transport.Knock;
 import lnhub.node.transport.LightningTransport;
 import lnhub.node.transport.TransportSettings;
-import lnhub.node.wallet.WalletSigner;
 import lnhub.ops.access.DataFiles;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.access.ServerNames;
@@ -75,11 +72,9 @@ import lnhub.persistence.tables.Processes;
 import lnhub.persistence.tables.Release;
 import lnhub.persistence.tables.SameLogin;
 import lnhub.protocol.claims.FeePolicy;
-import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.signer.HubKeys;
 import lnhub.protocol.signer.LocalNodeSigner;
-import lnhub.protocol.signer.NodeKeys;
 import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
@@ -156,18 +151,16 @@ public final class HubNode implements RunningNode {
         FirstStart.check(config, journal, DATABASE_WITHIN);
         SecureRandom random = new SecureRandom();
         DataFolder folder = own(DataFolder.open(config.dataFolder()));
-        NodeSeed seed = folder.seed(random, Passphrase.of(config.passphraseFile()));
+        ProcessKeys held = ProcessKeys.open(config, folder, random, this::own);
+        HubKeys keys = held.hub();
         Networks network = Networks.of(config.network());
-        NodeKeys keys = new NodeKeys(seed, LndKeyFile.read(folder.path(), seed).map(LndKeyFile::rootKey),
-                network.isMainnet());
         NodeSigner signer = new LocalNodeSigner(keys.nodeKey());
         nodeId = signer.nodeId();
         HikariDataSource tables = own(DatabaseStartup.open(journal, TABLE_CONNECTIONS, DATABASE_WITHIN));
         folder.shutJournal();
         OlderDatabaseOnce older = OlderDatabaseOnce.read(folder.path(), config.journal().olderDatabase());
         DatabaseEpoch.refuseEmpty(folder.path(), tables, older.policy());
-        ImportedIdentity imported = ImportedIdentity.check(tables, HubKeys.of(keys, Optional.empty()), folder.path(),
-                older.policy());
+        ImportedIdentity imported = ImportedIdentity.check(tables, keys, folder.path(), older.policy());
         prepareTables(tables, network);
         DataFolder.ProcessId process = folder.newProcess();
         Membership membership = membership(config, process, journal);
@@ -181,17 +174,17 @@ public final class HubNode implements RunningNode {
         ChainView view = view(chain, feeRates, config);
 
         imported.markStarted();
-        system = actorSystem(journal, process, epoch, config, seed);
+        system = actorSystem(journal, process, epoch, config, keys);
         Wallet wallet = own(SharedWallet.start(Adapter.toTyped(system), new NodeWallet(config, folder,
-                WalletSigner.local(seed, network.isMainnet()), folder.seedMade(), chain,
-                tables, membership::isListed, this::walletChanged).setup(this::outOfDate)));
+                held.wallet(), held.seedMade(), chain, tables, membership::isListed, this::walletChanged)
+                .setup(this::outOfDate)));
         own(this::stopActors);
         whenActorsEnd(() -> stop(config.cluster().enabled() ? whyLeftOut(membership) : ACTORS_ENDED));
         if (config.cluster().enabled()) {
             membership.inCluster(system);
         }
         NodeSettings settings = imported.named(network.settings(config), raw);
-        assembly = new NodeAssembly(Adapter.toTyped(system), settings, keys, signer, random, chain, view, wallet,
+        assembly = new NodeAssembly(Adapter.toTyped(system), settings, held, signer, random, chain, view, wallet,
                 tables, acceptor -> own(new LightningTransport(signer, acceptor, TransportSettings.DEFAULT, random)
                         .through(config.peers().tor()).yielding(membership::mayBeReplaced)),
                 epoch::isLost, this::blind, membership::mayBeReplaced,
@@ -204,7 +197,7 @@ public final class HubNode implements RunningNode {
         leaveWhenUnfit(membership, () -> Duration.between(view.reliableAt(chain), Instant.now()), pool, epoch);
         TowerCalls towers = assembly.startWatchtowers(config.peers().watchtowers(), process.id());
         membership.join(system);
-        listen(config, seed, tables, towers, older.policy());
+        listen(config, keys, tables, towers, older.policy());
         assembly.actors().keepPermanentPeers(config.peers().permanent());
         config.peers().seeds().ifPresent(assembly.actors()::bootstrapFrom);
         settle(chain, view, pool, random);
@@ -251,12 +244,12 @@ public final class HubNode implements RunningNode {
 
     /** Named after the node, since Akka joins only namesakes: another node may have a dead process's address now. */
     private ActorSystem actorSystem(Config journal, DataFolder.ProcessId process, DatabaseEpoch epoch, NodeConfig node,
-            NodeSeed seed) throws GeneralSecurityException, IOException {
+            HubKeys keys) throws GeneralSecurityException, IOException {
         String name = "hub-" + node.network() + "-" + nodeId.toHex().substring(0, NAME_DIGITS);
         Config config = journal.withValue(Survivors.PROCESS_ID, ConfigValueFactory.fromAnyRef(process.id()));
         return ActorSystem.create(name, ActorSystemSetup.create(BootstrapSetup.create(config),
                 AkkaKryoSerializer.setup(NodeRegistry.create(versions.version())), epoch.latest(process.id()),
-                ClusterTransport.tls(node.cluster(), seed::secret)));
+                ClusterTransport.tls(node.cluster(), keys::secret)));
     }
 
     /** Only from other processes channels will move here. Who is the first has them all now, and no time to lose. */
@@ -309,14 +302,14 @@ public final class HubNode implements RunningNode {
     }
 
     /** For peers first: payments wait for them, and nobody's for the API. */
-    private void listen(NodeConfig config, NodeSeed seed, HikariDataSource tables, TowerCalls towers,
+    private void listen(NodeConfig config, HubKeys keys, HikariDataSource tables, TowerCalls towers,
             NodeConfig.OlderDatabase older) throws Exception {
         lightning = assembly.transport().listen(config.listen().getAddress().getHostAddress(),
                 config.listen().getPort());
         if (config.cluster().enabled()) {
             own(this::handOver);
         }
-        ServerAccess access = access(config, seed, tables);
+        ServerAccess access = access(config, keys, tables);
         Path backups = DataFiles.networks(dataFolder).resolve(config.network());
         ApiServices node = assembly.apiServices(config.network(), lightning, new KeptBackup(backups), this::stopAsTold);
         BackupCalls channelBackups = new BackupCalls(node);
@@ -327,10 +320,10 @@ public final class HubNode implements RunningNode {
         api = own(ApiServer.start(config.api().rpc(), config.api().rest(), services.services(), access));
     }
 
-    private ServerAccess access(NodeConfig config, NodeSeed seed, HikariDataSource tables) throws IOException {
+    private ServerAccess access(NodeConfig config, HubKeys keys, HikariDataSource tables) throws IOException {
         dataFolder = config.dataFolder();
         return own(ServerAccess.open(dataFolder, config.network(),
-                ServerNames.of(config.api().names(), config.api().isOpen()), seed::secret,
+                ServerNames.of(config.api().names(), config.api().isOpen()), keys::secret,
                 new DatabaseKeyIds(tables, config.cluster().enabled()))).plaintextHere(config.api().plaintextHere());
     }
 

@@ -42,7 +42,7 @@ final class NodeAssembly {
     private final LightningTransport transport;
     private final NodeActors actors;
 
-    NodeAssembly(ActorSystem<?> system, NodeSettings settings, NodeKeys keys, NodeSigner nodeSigner,
+    NodeAssembly(ActorSystem<?> system, NodeSettings settings, ProcessKeys keys, NodeSigner nodeSigner,
             SecureRandom random, Chain chain, ChainView view, Wallet wallet, HikariDataSource tables,
             Function<Transport.Acceptor, LightningTransport> transports, Predicate<ChannelRef> lost,
             Consumer<Throwable> blind, BooleanSupplier mayBeReplaced, FeeReserveRule feeReserve) throws SQLException {
@@ -51,8 +51,8 @@ final class NodeAssembly {
         this.view = view;
         this.wallet = wallet;
         this.transport = transports.apply(connection -> accept(connection));
-        this.actors = new NodeActors(system, settings, keys, nodeSigner, new NodeActors.Outside(chain, view, wallet,
-                transport, tables, random, lost, blind, mayBeReplaced, feeReserve));
+        this.actors = new NodeActors(system, settings, keys.hub(), keys.signers(), nodeSigner, new NodeActors.Outside(
+                chain, view, wallet, transport, tables, random, lost, blind, mayBeReplaced, feeReserve));
         wallet.feeReserve(() -> feeReserve.sat(actors.directory(), 0));
     }
 

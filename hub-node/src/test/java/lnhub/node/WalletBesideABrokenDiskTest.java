@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import lnhub.actors.chain.Chain;
@@ -20,8 +19,6 @@ import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.chain.RegtestChain;
 import lnhub.node.sandbox.chain.RegtestServer;
-import lnhub.node.seed.Passphrase;
-import lnhub.node.wallet.WalletSigner;
 import lnhub.persistence.journal.JournalConfig;
 import lnhub.persistence.tables.Schema;
 import org.bitcoinj.base.BitcoinNetwork;
@@ -54,9 +51,8 @@ class WalletBesideABrokenDiskTest {
         seed = data.path().resolve("seed.txt");
         NodeConfig config = NodeConfig.of(NodeConfig.read(
                 Files.writeString(folder.resolve("node.conf"), "hub.chain { user = u, password = p }")));
-        opener = new NodeWallet(config, data,
-                WalletSigner.local(data.seed(new SecureRandom(), Passphrase.of(Optional.empty())), false),
-                data.seedMade(), chain, tables, () -> true, _ -> { })
+        ProcessKeys keys = ProcessKeys.open(config, data, new SecureRandom(), _ -> { });
+        opener = new NodeWallet(config, data, keys.wallet(), keys.seedMade(), chain, tables, () -> true, _ -> { })
                 .setup(_ -> { }).opener();
     }
 

@@ -13,6 +13,7 @@ import lnhub.node.transport.SocksServer;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.hubrpc.MetricsRequest;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.signer.CommitmentTransactions;
@@ -70,10 +71,10 @@ class WatchtowerIT {
 
     /** Alice pays the hub. @return the hint of the commitment that she had before */
     private Bytes pay() {
-        Live before = Balances.live(alice).iterator().next();
-        Bytes32 txid = CommitmentTransactions.local(before.funded().commitments(),
-                alice.assembly().actors().signer(before.funded().params().ref()),
-                before.funded().commitments().localNumber(), View.LOCAL).txid();
+        Live before = Balances.live(hub).iterator().next();
+        Commitments.Remote remote = before.funded().commitments().remote();
+        Bytes32 txid = CommitmentTransactions.remote(before.funded().commitments(), remote.point(), remote.number(),
+                View.REMOTE).txid();
         TestPayments.requirePaid(alice, hub, 10_000_000, List.of());
         Await.until("rest", () -> Balances.of(alice).atRest() && Balances.of(hub).atRest());
         return JusticeBlob.hintOf(txid);

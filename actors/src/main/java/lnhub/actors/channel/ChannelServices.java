@@ -47,9 +47,13 @@ public record ChannelServices(Identity identity, Settings settings, ChainAccess 
                         version.allows(Capability.LONG_OUTCOMES)));
     }
 
-    /** Who we are to the peer. */
+    /**
+     * Who we are to the peer.
+     *
+     * @param keys of any channel; empty with a validating signer, for which no channel may wait here
+     */
     public record Identity(NodeSigner nodeSigner, Bytes32 chainHash, Context.NodeKey nodeKey,
-            Function<ChannelRef, ChannelSigner> signers, Function<ChannelRef, ? extends ChannelPublicKeys> keys) {
+            Function<ChannelRef, ChannelSigner> signers, Optional<Function<ChannelRef, ChannelPublicKeys>> keys) {
     }
 
     /**

@@ -48,9 +48,10 @@ final class Reflection {
         return ours;
     }
 
+    /** A validating signer refuses the second end itself, since it has the funding output of the first. */
     private static boolean isOurs(PublicKey key, ChannelServices services) {
-        return services.node().localEntities().reflection().isOurs(key, services.node().channels().mayBeFunding(),
-                ref -> services.identity().keys().apply(ref).fundingKey());
+        return services.identity().keys().filter(keys -> services.node().localEntities().reflection().isOurs(key,
+                services.node().channels().mayBeFunding(), ref -> keys.apply(ref).fundingKey())).isPresent();
     }
 
     boolean isOurs(PublicKey key, Stream<ChannelRef> channels, Function<ChannelRef, PublicKey> derive) {

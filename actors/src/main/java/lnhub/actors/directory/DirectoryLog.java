@@ -20,6 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import lnhub.actors.BriefFailure;
 import lnhub.actors.DistinctMailbox;
+import lnhub.actors.api.Refused;
 import lnhub.actors.chain.Chain;
 import lnhub.actors.chain.ChainView;
 import lnhub.actors.forward.ChannelStateChanges;
@@ -97,7 +98,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
 
     /**
      * @param closingListeners told of every channel that has ended, once that is stored
-     * @param keys of our channels, for what a channel on chain has brought in
+     * @param keys of our channels, for what a channel on chain has brought in; they may block, or be refused
      * @param wake wakes a channel, which then tells its change
      * @param retry how long after a failure it is tried again
      */
@@ -154,7 +155,7 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
                 case Found found -> ended(change, (Closed) change.after(), found.spender());
                 case NotFound missing -> again(change, missing.failure());
             }
-        } catch (SQLException failed) {
+        } catch (SQLException | Refused failed) {
             again(change, failed);
         }
         return this;

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -126,6 +127,9 @@ import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
 import lnhub.actors.services.NodeFeeds;
 import lnhub.actors.services.OwnAnnouncement;
+import lnhub.actors.signer.RemotePublicKeys;
+import lnhub.actors.signer.RemoteSigner;
+import lnhub.actors.signer.Signers;
 import lnhub.actors.storage.PeerBackupSeal;
 import lnhub.actors.storage.PeerStorageService;
 import lnhub.actors.tower.TowerCalls;
@@ -146,12 +150,11 @@ import lnhub.persistence.tables.ForwardFailures;
 import lnhub.persistence.tables.OwnOffers;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.FundeeTerms;
-import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.invoice.InvoiceNetwork;
 import lnhub.protocol.onion.RouteBlinding;
-import lnhub.protocol.signer.LocalChannelSigner;
-import lnhub.protocol.signer.NodeKeys;
+import lnhub.protocol.signer.ChannelPublicKeys;
+import lnhub.protocol.signer.HubKeys;
 import lnhub.protocol.signer.NodeSigner;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -181,7 +184,10 @@ public final class NodeActors {
 
     private final ActorSystem<?> system;
     private final NodeSettings settings;
-    private final NodeKeys keys;
+    private final HubKeys keys;
+    private final Signers signers;
+    /** May block. */
+    private final Function<ChannelRef, ChannelPublicKeys> publicKeys;
     private final NodeSigner nodeSigner;
     private final PublicKey nodeId;
     private final Awakening awakening;
@@ -237,12 +243,16 @@ public final class NodeActors {
      * Entities that are remembered wake up once the system has joined its cluster: all kinds must be known by then.
      * Blocks.
      */
-    public NodeActors(ActorSystem<?> system, NodeSettings settings, NodeKeys keys, NodeSigner nodeSigner,
-            Outside outside) throws SQLException {
+    public NodeActors(ActorSystem<?> system, NodeSettings settings, HubKeys keys, Signers signers,
+            NodeSigner nodeSigner, Outside outside) throws SQLException {
         this.system = system;
         this.settings = settings;
         this.keys = keys;
-        NodeSeed seed = keys.seed();
+        this.signers = signers;
+        this.publicKeys = switch (signers) {
+            case Signers.Local local -> local::channel;
+            case Signers.Remote(RemoteSigner remote) -> new RemotePublicKeys(remote)::of;
+        };
         this.outside = outside;
         this.nodeSigner = nodeSigner;
         this.nodeId = nodeSigner.nodeId();
@@ -256,7 +266,7 @@ public final class NodeActors {
         directory.rejectHtlc().configure(settings.rejectHtlc());
         tables.followPolicies(directory);
         KryoCodec codec = new KryoCodec(AkkaKryoSerializer.registry(system));
-        this.seal = new ChannelSeal(codec, seed.secret("backups of channels on " + settings.chainHash()));
+        this.seal = new ChannelSeal(codec, keys.secret("backups of channels on " + settings.chainHash()));
         this.feeds = NodeFeeds.start(system, codec, outside.view(), directory, closingListeners,
                 tables.program().isThere());
         this.paymentChanges = Feed.shared(system, "payments", PaymentView.class, codec);
@@ -267,7 +277,7 @@ public final class NodeActors {
         this.ledger = ledger(codec);
         InvoiceIssuer issuer = new InvoiceIssuer(settings.network(), nodeSigner, secrets);
         Offers.Store ownOffers = new Offers.Store(new OwnOffers(outside.database()), tables.blocking());
-        this.offerInvoices = new OfferInvoices(seed.secret("invoices of offers on " + settings.chainHash()), issuer,
+        this.offerInvoices = new OfferInvoices(keys.secret("invoices of offers on " + settings.chainHash()), issuer,
                 ownOffers);
         this.invoices = Invoices.start(system, issuer,
                 this::tell, settings.clock(), new PartlyCollectedInvoices(ledger.invoiced(),
@@ -291,7 +301,7 @@ public final class NodeActors {
         this.onionMessages = onionMessages(codec);
         this.entrances = new PathEntrances(nodeId, (pathKey, data) -> RouteBlinding.unblind(nodeSigner, pathKey, data),
                 graph::graph, directory, onionMessages::reaches);
-        this.offers = new Offers(settings.chainHash(), seed.secret("offers"), offerInvoices,
+        this.offers = new Offers(settings.chainHash(), keys.secret("offers"), offerInvoices,
                 new OwnPaths(new Messenger(entrances, onionMessages, secrets), graph::peerUpdate,
                         () -> !announcement.now().addresses().isEmpty(), outside.view()::height),
                 ownOffers, settings.clock(), system.executionContext())
@@ -300,11 +310,11 @@ public final class NodeActors {
                 settings.network() == InvoiceNetwork.REGTEST).among(open.size());
         this.zeroFee = zeroFeeOpenings(share, open.size());
         this.watchtowers = new Watchtowers(new Watchtowers.Node(outside.database(), settings.chainHash(),
-                seed.secret("sessions with watchtowers"), this::signer, () -> outside.wallet().closingScript(), secrets,
+                keys.secret("sessions with watchtowers"), signers, () -> outside.wallet().closingScript(), secrets,
                 settings.clock(), settings.tick(), () -> OldestMember.isSelf(system)));
         this.peerStorage = NodePeerStorage.start(system, outside, tables,
                 new NodePeerStorage.Network(nodeId, graph::graph, this::announced, peerConnections), directory, seal,
-                new PeerBackupSeal(codec, seed.secret("backups with peers on " + settings.chainHash())),
+                new PeerBackupSeal(codec, keys.secret("backups with peers on " + settings.chainHash())),
                 settings.clock());
         startPeers();
         this.wakeUpCalls = new WakeUpCalls(system, outside.database(), outside.chain(), outside.view(), tables,
@@ -390,7 +400,7 @@ public final class NodeActors {
     private void startDirectoryLog(MissingChannels missing) {
         Consumer<ChannelRef> wake = ref -> entities.channel(ref).tell(new ChannelCommand.Tick());
         ActorRef<DirectoryLog.Message> log = system.systemActorOf(DirectoryLog.create(tables, outside.chain(),
-                outside.view(), closingListeners, this::signer, wake, DIRECTORY_RETRY,
+                outside.view(), closingListeners, publicKeys, wake, DIRECTORY_RETRY,
                 AkkaKryoSerializer.registry(system).clusterVersion()), "directory-log", ChannelLogs.DISTINCT);
         directory.stateChanges().listen(change -> log.tell(new DirectoryLog.StateChanged(change)));
         Duration pause = settings.tick().multipliedBy(TICKS_UNTIL_MISSED);
@@ -435,10 +445,18 @@ public final class NodeActors {
                 .map(address -> new PeerCommand.Address(address.host(), address.port())).toList();
     }
 
+    private ChannelServices.Identity identity() {
+        OnionKey onionKey = new OnionKey(nodeSigner);
+        return switch (signers) {
+            case Signers.Local local -> new ChannelServices.Identity(nodeSigner, settings.chainHash(), onionKey,
+                    ref -> ChannelSigner.of(local.channel(ref)), Optional.of(local::channel));
+            case Signers.Remote(RemoteSigner remote) -> new ChannelServices.Identity(nodeSigner, settings.chainHash(),
+                    onionKey, ref -> ChannelSigner.of(remote, ref), Optional.empty());
+        };
+    }
+
     private ChannelServices channelServices() {
-        return new ChannelServices(
-                new ChannelServices.Identity(nodeSigner, settings.chainHash(), new OnionKey(nodeSigner),
-                        ref -> ChannelSigner.of(signer(ref)), this::signer),
+        return new ChannelServices(identity(),
                 new ChannelServices.Settings(settings.channels(), settings.tick(), settings.signDelay(),
                         settings.clock(), () -> Instant.EPOCH.plusNanos(System.nanoTime()), OPEN_WITHIN),
                 new ChannelServices.ChainAccess(outside.view(), chainWatcher(),
@@ -463,8 +481,8 @@ public final class NodeActors {
                 .withSettings(ClusterShardingSettings.create(system).withRememberEntities(true)), moves));
     }
 
-    public LocalChannelSigner signer(ChannelRef ref) {
-        return new LocalChannelSigner(keys.channelKeys(ref));
+    public Optional<RemoteSigner> remoteSigner() {
+        return signers instanceof Signers.Remote(RemoteSigner remote) ? Optional.of(remote) : Optional.empty();
     }
 
     public void tell(ChannelRef ref, Command command) {
@@ -523,7 +541,7 @@ public final class NodeActors {
     public ApiServices apiServices(NodeFacts facts, Supplier<Bytes> keptBackup, Supplier<CompletionStage<Void>> stop) {
         return new ApiServices(system, facts, tables,
                 new ApiServices.Channels(directory, members, closingListeners, entities::channel, entities::peer,
-                        this::signer, awakening::isOver, acceptors, savedSplices),
+                        publicKeys, awakening::isOver, acceptors, savedSplices),
                 new ApiServices.ChainAccess(outside.chain(), outside.view(), outside.wallet()),
                 graph, announcement, feeds, settings.interceptorRequired(), seal, keptBackup, nodeSigner, stop);
     }
@@ -628,7 +646,7 @@ public final class NodeActors {
         HandOver.begin(system, directory, peerConnections);
     }
 
-    public NodeKeys keys() {
+    public HubKeys keys() {
         return keys;
     }
 }

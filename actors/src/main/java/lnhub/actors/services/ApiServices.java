@@ -100,7 +100,7 @@ public record ApiServices(ActorSystem<?> system, NodeFacts facts, Tables tables,
      * @param all as forwarding and payments see them
      * @param members asked for their channels and connections
      * @param closingListeners told of every channel that has ended, once that is stored
-     * @param keys for what a channel on chain can claim
+     * @param keys for what a channel on chain can claim; they may block, or be refused
      * @param awake whether all channels have had time to wake up since the process started
      * @param acceptors programs that decide on the channels of peers
      */

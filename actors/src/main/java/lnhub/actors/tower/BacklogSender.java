@@ -2,7 +2,6 @@ package lnhub.actors.tower;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import lnhub.persistence.tables.TowerBacklog;
@@ -35,28 +34,24 @@ final class BacklogSender {
             for (int window = 1; true; window++) {
                 int room = Math.min(TowerConnection.WINDOW, session.room());
                 List<TowerBacklog.Row> rows = backlog.first(room);
-                SequencedMap<TowerBacklog.Row, JusticeBlob> blobs = sign(rows, session);
-                boolean last = rows.size() < room || blobs.size() == session.room() || window == WINDOWS_PER_CONNECTION;
-                session = send(blobs, session, connection, last);
+                JusticeSigner.Signed signed = signer.sign(rows, session.feeratePerKw());
+                if (!signed.dust().isEmpty()) {
+                    backlog.remove(signed.dust());
+                }
+                boolean last = rows.size() < room || signed.blobs().size() == session.room()
+                        || window == WINDOWS_PER_CONNECTION || signed.refusal().isPresent();
+                session = send(signed.blobs(), session, connection, last);
                 if (last) {
                     connection.awaitEnd();
                     client.confirmed(session);
+                    if (signed.refusal().isPresent()) {
+                        // Its state stays in the backlog, and the worker tries again after a pause.
+                        throw new IllegalStateException(signed.refusal().get().text());
+                    }
                     return rows.size() == room;
                 }
             }
         }
-    }
-
-    private SequencedMap<TowerBacklog.Row, JusticeBlob> sign(List<TowerBacklog.Row> rows, Session session)
-            throws SQLException {
-        SequencedMap<TowerBacklog.Row, JusticeBlob> blobs = new LinkedHashMap<>();
-        List<TowerBacklog.Row> dust = new ArrayList<>();
-        rows.forEach(row -> signer.sign(row.state(), session.feeratePerKw())
-                .ifPresentOrElse(blob -> blobs.put(row, blob), () -> dust.add(row)));
-        if (!dust.isEmpty()) {
-            backlog.remove(dust);
-        }
-        return blobs;
     }
 
     /** What the tower confirms before it fails is recorded too, so that a slow one makes progress. */

@@ -25,6 +25,7 @@ final class TowerRounds {
     private final TowerBacklog backlog;
     private final TowerSessions sessions;
     private final SessionClient client;
+    private final JusticeSigner signer;
     private final BacklogSender sender;
     private final Processes processes;
     private Set<String> running = Set.of();
@@ -38,7 +39,8 @@ final class TowerRounds {
         this.backlog = backlog;
         this.sessions = new TowerSessions(node.database());
         this.client = client;
-        this.sender = new BacklogSender(backlog, sessions, client, new JusticeSigner(node));
+        this.signer = new JusticeSigner(node);
+        this.sender = new BacklogSender(backlog, sessions, client, signer);
         this.processes = new Processes(node.database());
     }
 
@@ -48,7 +50,7 @@ final class TowerRounds {
             return idle;
         }
         upkeep();
-        if (towers.active().isEmpty() || backlog.first(1).isEmpty()) {
+        if (towers.active().isEmpty() || signer.isAway() || backlog.first(1).isEmpty()) {
             return idle;
         }
         Optional<KnownTowers.Tower> tower = rotation.next(towers.active());

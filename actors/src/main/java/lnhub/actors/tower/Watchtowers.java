@@ -6,18 +6,16 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import lnhub.actors.entity.SecretSource;
+import lnhub.actors.signer.Signers;
 import lnhub.persistence.tables.TowerBacklog;
 import lnhub.persistence.tables.TowerList;
-import lnhub.protocol.claims.ClaimSigner;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.tower.RevokedState;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
-import lnhub.protocol.units.ChannelRef;
 
 /** The watchtower client of one process. It wants no states until it is started. */
 public final class Watchtowers implements RevokedStates {
@@ -37,7 +35,7 @@ public final class Watchtowers implements RevokedStates {
      * @param isOldest whether this process does what only one should
      */
     public record Node(DataSource database, Bytes32 chainHash, Bytes32 sessionSecret,
-            Function<ChannelRef, ClaimSigner> signers, Supplier<CompletionStage<Bytes>> sweepScript,
+            Signers signers, Supplier<CompletionStage<Bytes>> sweepScript,
             SecretSource secrets, InstantSource clock, Duration tick, BooleanSupplier isOldest) {
     }
 

@@ -266,7 +266,7 @@ public abstract class ChannelEntityFixture {
         };
         return new ChannelServices(
                 new ChannelServices.Identity(new LocalNodeSigner(SEED.nodeKey()), TestStates.bytes32(8), onionKey,
-                        ref -> signing.apply(signer(ref)), this::signer),
+                        ref -> signing.apply(signer(ref)), Optional.of(this::signer)),
                 new ChannelServices.Settings(ChannelPolicy.DEFAULT, Duration.ofMillis(100), Duration.ZERO,
                         this::now, () -> Instant.EPOCH.plusNanos(System.nanoTime()).plus(later), OPEN_WITHIN),
                 new ChannelServices.ChainAccess(view, chain.ref(), publisher, new FakeWallet()),

@@ -243,7 +243,7 @@ class FailedMoveTest extends ProcessesFixture {
                         ? (Subscription) () -> { } : new CompletableFuture<>());
         ChainView view = new ChainView(new Tip(600, Bytes32.ZEROES), new FeeRates(new TreeMap<>(Map.of(6, 1_000)), 253),
                 InstantSource.system(), Duration.ofHours(1));
-        NodeActors actors = new NodeActors(system, settings(), TestStates.KEYS,
+        NodeActors actors = new NodeActors(system, settings(), TestStates.KEYS, TestStates.SIGNERS,
                 TestStates.NODE_SIGNER,
                 new NodeActors.Outside(silent, view, new FakeWallet(), null, database, new SecureRandom(),
                         ref -> false, blind -> { }, () -> false, (_, _) -> 0));

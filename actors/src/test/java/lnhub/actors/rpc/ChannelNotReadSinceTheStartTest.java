@@ -94,7 +94,7 @@ class ChannelNotReadSinceTheStartTest {
                         ? (Subscription) () -> { } : new CompletableFuture<>());
         ChainView view = new ChainView(FakeChain.tipAt(FakeChain.HEIGHT), FakeChain.RATES, InstantSource.system(),
                 Duration.ofHours(1));
-        return new NodeActors(kit.system(), SETTINGS, TestStates.KEYS,
+        return new NodeActors(kit.system(), SETTINGS, TestStates.KEYS, TestStates.SIGNERS,
                 TestStates.NODE_SIGNER,
                 new NodeActors.Outside(silent, view, new FakeWallet(), null, tables, new SecureRandom(), ref -> false,
                         blind -> { }, () -> false, (_, _) -> 0));

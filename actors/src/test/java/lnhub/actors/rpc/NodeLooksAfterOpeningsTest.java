@@ -95,7 +95,7 @@ class NodeLooksAfterOpeningsTest {
             Schema.migrate(database);
             Cluster cluster = Cluster.get(kit.system());
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
-            new NodeActors(kit.system(), SETTINGS, TestStates.KEYS, TestStates.NODE_SIGNER,
+            new NodeActors(kit.system(), SETTINGS, TestStates.KEYS, TestStates.SIGNERS, TestStates.NODE_SIGNER,
                     new NodeActors.Outside(
                     silentChain(), view, planted.apply(wallet), null, database, new SecureRandom(), ref -> false,
                     blind -> { }, () -> false, (_, _) -> 0));

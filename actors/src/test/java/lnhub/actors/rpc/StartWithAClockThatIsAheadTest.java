@@ -73,7 +73,7 @@ class StartWithAClockThatIsAheadTest {
             Schema.migrate(database);
             Cluster cluster = Cluster.get(kit.system());
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
-            new NodeActors(kit.system(), settings, TestStates.KEYS, TestStates.NODE_SIGNER,
+            new NodeActors(kit.system(), settings, TestStates.KEYS, TestStates.SIGNERS, TestStates.NODE_SIGNER,
                     new NodeActors.Outside(
                     silent, view, new FakeWallet(), null, database, new SecureRandom(), ref -> false, blind -> { },
                     () -> false, (_, _) -> 0));

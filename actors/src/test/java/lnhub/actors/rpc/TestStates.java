@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import lnhub.actors.funding.OpenOrder;
+import lnhub.actors.signer.Signers;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.LongOutcomes;
@@ -25,6 +26,7 @@ import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
+import lnhub.protocol.signer.HubKeys;
 import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.signer.NodeKeys;
@@ -46,7 +48,9 @@ public final class TestStates {
     public static final PublicKey NODE = key(1);
     /** Of {@link #NODE}; no seed gives its key. */
     public static final NodeSigner NODE_SIGNER = new LocalNodeSigner(PrivateKey.wrap(bytes32(1).toArray()));
-    public static final NodeKeys KEYS = new NodeKeys(NodeSeed.of(bytes32(2).toBytes()), Optional.empty(), false);
+    public static final Signers.Local SIGNERS =
+            new Signers.Local(new NodeKeys(NodeSeed.of(bytes32(2).toBytes()), Optional.empty(), false));
+    public static final HubKeys KEYS = HubKeys.of(SIGNERS.keys(), Optional.empty());
     public static final PublicKey PEER = key(2);
     public static final long CAPACITY_SAT = 1_000_000;
     static final long PUSHED_MSAT = 100_000_000;

@@ -1,11 +1,15 @@
 package lnhub.node.command;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import lnhub.node.DataFolder;
 import lnhub.node.config.NodeConfig;
+import lnhub.node.config.SignerConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,7 +44,7 @@ final class ConfigCommand implements Runnable {
         private boolean help;
 
         @Override
-        public Integer call() {
+        public Integer call() throws IOException {
             NodeConfig config = NodeConfig.of(NodeConfig.read(file));
             config.warnings().forEach(warning -> spec.commandLine().getErr().println("warning: " + warning));
             List<String> faults = new ArrayList<>();
@@ -50,8 +54,15 @@ final class ConfigCommand implements Runnable {
                             + " runs, in the folder of its network"));
             config.passphraseFile().filter(secret -> !Files.isReadable(secret)).ifPresent(secret -> faults.add(
                     "hub.seed.passphrase-file " + secret + " is missing or cannot be read"));
+            config.signer().map(SignerConfig::tls).stream()
+                    .flatMap(tls -> Stream.of(tls.certificate(), tls.key(), tls.ca()))
+                    .filter(pem -> !Files.isReadable(pem))
+                    .forEach(pem -> faults.add(pem + " (hub.signer.tls) is missing or cannot be read"));
             if (!faults.isEmpty()) {
                 throw new IllegalArgumentException(String.join("\n", faults));
+            }
+            if (config.signer().isPresent()) {
+                DataFolder.requireOnlyHubKeys(config.dataFolder());
             }
             spec.commandLine().getOut().println(file + " is right: " + config.alias() + " on " + config.network()
                     + ", with its data in " + config.dataFolder());

@@ -46,6 +46,7 @@ final class ImportLndRun implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        DataFolder.requireNoSigner(hub.folder());
         LndFolder folder = lnd.folder();
         try (LndDatabase source = LndDatabase.lock(folder)) {
             say("Reading " + source.describe());

@@ -63,6 +63,7 @@ final class NodeFolderOptions {
     NodeSeed seed() throws IOException {
         if (seed == null) {
             Path seedFile = folder().resolve(SeedFile.NAME);
+            DataFolder.requireNoSigner(folder());
             if (!DataFolder.hasSeed(folder())) {
                 throw new IOException(seedFile + " does not exist: say with --data-folder where the node's data are,"
                         + " or make them with \"hub init\"");

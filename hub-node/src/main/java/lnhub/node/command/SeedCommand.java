@@ -43,6 +43,7 @@ final class SeedCommand implements Runnable {
         @Override
         public Integer call() throws IOException {
             Path file = options.folder().resolve(SeedFile.NAME);
+            DataFolder.requireNoSigner(options.folder());
             if (!DataFolder.hasSeed(options.folder())) {
                 throw new IOException(file + " does not exist: say with --data-folder where the node's data are");
             }

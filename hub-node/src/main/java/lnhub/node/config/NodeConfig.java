@@ -30,6 +30,7 @@ import lnhub.routing.forward.ForwardLimits;
  * The settings of a node, read and checked. What each means, its unit and its default are in reference.conf.
  *
  * @param rgbColor 0xRRGGBB
+ * @param signer   empty for a hub that has the seed itself
  * @param recoveryWindow how many unused addresses in a row the wallet looks past
  * @param health   where probes are answered, if they are
  * @param keepForwards how long the history has each forward; empty: for ever
@@ -41,6 +42,7 @@ public record NodeConfig(
         int rgbColor,
         Path dataFolder,
         Optional<Path> passphraseFile,
+        Optional<SignerConfig> signer,
         InetSocketAddress listen,
         List<String> announceAddresses,
         PeerConfig peers,
@@ -191,13 +193,15 @@ public record NodeConfig(
         Optional<InetSocketAddress> health = Optional.of(hub.section("health"))
                 .filter(section -> section.flag("enabled")).map(NodeConfig::address);
         checkPorts(hub, listen, api, health, cluster);
+        Path dataFolder = dataFolder(hub, warnings);
         return new NodeConfig(
                 network,
                 hub.parsed("alias", "1 to " + AnnouncementFields.MAX_ALIAS_BYTES
                         + " bytes of UTF-8 without control or invisible characters", AnnouncementFields::checkedAlias),
                 hub.parsed("color", "#rrggbb in hexadecimal", NodeConfig::color),
-                dataFolder(hub, warnings),
+                dataFolder,
                 file(hub.section("seed"), "passphrase-file"),
+                SignerConfig.read(hub, dataFolder),
                 listen,
                 PeerConfig.announced(hub),
                 PeerConfig.read(hub, network),

@@ -145,7 +145,8 @@ public record PeerConfig(TorProxy tor, List<PeerAddress> permanent, Optional<Dns
         return domains.isEmpty() ? Optional.empty() : Optional.of(new DnsSeeds(domains, server, tor));
     }
 
-    private static InetSocketAddress server(String text, int usualPort) {
+    /** @param usualPort 0 if the text must name one */
+    static InetSocketAddress server(String text, int usualPort) {
         InetSocketAddress address = address(text, usualPort);
         // A port alone, as Tor and lnd take it, would be read as an IPv4 address.
         if (OnionNames.isOnion(address.getHostString()) || address.getHostString().matches("[0-9]+")) {

@@ -3,6 +3,7 @@ package lnhub.node.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueType;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads settings; a wrong one is refused with its name, what is allowed, what it is, and where it was set. */
 final class Settings {
@@ -88,6 +90,13 @@ final class Settings {
 
     List<String> texts(String name) {
         return read(path + "." + name, "a list of texts", () -> config.getStringList(name));
+    }
+
+    /** A list, or one text; an empty text is an empty list. */
+    List<String> oneOrMoreTexts(String name) {
+        return read(path + "." + name, "a text or a list of texts", () ->
+                config.getValue(name).valueType() == ConfigValueType.LIST ? config.getStringList(name)
+                        : Stream.of(config.getString(name)).filter(text -> !text.isBlank()).toList());
     }
 
     /** @param parse throws IllegalArgumentException when the text is not {@code allowed} */

@@ -23,9 +23,8 @@ import lnhub.protocol.crypto.SecretMaster;
 import lnhub.protocol.signer.HubKeys;
 import lnhub.protocol.signer.ToolKeys;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wallet.WalletAccounts;
 import org.bitcoinj.base.Base58;
-import org.bitcoinj.base.BitcoinNetwork;
-import org.bitcoinj.crypto.DeterministicKey;
 
 /**
  * The file in which a hub with a validating signer has its {@link HubKeys}, in the place of a seed. Each line is a name
@@ -55,8 +54,8 @@ public final class HubKeysFile {
         values.put(NODE_KEY, encode(keys.nodeKey().unsafeArray()));
         values.put(SECRETS, encode(keys.secrets().key().unsafeArray()));
         values.put(SEED_ID, encode(keys.seedId().unsafeArray()));
-        values.put(WALLET, keys.walletXpub());
-        values.put(TAPROOT, keys.taprootXpub());
+        values.put(WALLET, keys.wallet().segwitXpub());
+        values.put(TAPROOT, keys.wallet().taprootXpub());
         new TreeMap<>(keys.lndFamilies()).forEach((family, key) ->
                 values.put(FAMILY + family, encode(key.encode().unsafeArray())));
         keys.seedMade().ifPresent(day -> values.put(SEED_MADE, day.toString()));
@@ -78,14 +77,14 @@ public final class HubKeysFile {
             throw new IOException(file + " is for " + (mainnet ? "a test network" : "mainnet") + ": check hub.network");
         }
         try {
-            return parse(values, mainnet);
+            return parse(values);
         } catch (IllegalArgumentException damaged) {
             throw new IOException(file + " is damaged: " + damaged.getMessage() + ". Copy it from another process of"
                     + " the node, or from the signer's machine");
         }
     }
 
-    private static HubKeys parse(Map<String, String> values, boolean mainnet) {
+    private static HubKeys parse(Map<String, String> values) {
         Map<Integer, LndRootKey.Family> families = new HashMap<>();
         PrivateKey nodeKey = value(values, NODE_KEY, text -> PrivateKey.wrap(decode(text)));
         PublicKey seedId = value(values, SEED_ID, text -> PublicKey.wrap(decode(text)));
@@ -93,12 +92,10 @@ public final class HubKeysFile {
             ToolKeys.FAMILIES.forEach(family -> families.put(family,
                     value(values, FAMILY + family, text -> LndRootKey.Family.decode(Bytes.wrap(decode(text))))));
         }
-        Function<String, String> xpub = text -> {
-            DeterministicKey.deserializeB58(text, mainnet ? BitcoinNetwork.MAINNET : BitcoinNetwork.TESTNET);
-            return text;
-        };
+        WalletAccounts wallet =
+                new WalletAccounts(value(values, WALLET, text -> text), value(values, TAPROOT, text -> text));
         return new HubKeys(nodeKey, new SecretMaster(value(values, SECRETS, text -> PrivateKey.wrap(decode(text)))),
-                seedId, value(values, WALLET, xpub), value(values, TAPROOT, xpub),
+                seedId, wallet,
                 Optional.of(SEED_MADE).filter(values::containsKey).map(name -> value(values, name, LocalDate::parse)),
                 families);
     }

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** "hub init" and "hub seed encrypt", without a terminal. */
 @Tag("ci")
@@ -72,6 +73,16 @@ class InitCommandTest {
         assertThat(Files.getPosixFilePermissions(data.resolve("seed.txt")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(settings(data).alias()).isEqualTo("Node #1 \"\u26a1\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"seed encrypt", "import-lnd key", "import-lnd run --lnddir missing"})
+    void whatNeedsTheSeedSaysThatTheSignerHasIt(String command) throws IOException {
+        Files.createFile(Files.createDirectory(data).resolve("hub-keys.txt"));
+
+        assertThat(run(command.split(" "))).isEqualTo(1);
+        assertThat(err.toString()).contains("the node's validating signer has the seed");
+        assertThat(data.resolve("seed.txt")).doesNotExist();
     }
 
     @Test

@@ -9,9 +9,11 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import lnhub.node.NodeFile;
 import lnhub.node.config.NodeConfig.JournalKind;
+import lnhub.node.signer.wire.TlsFiles;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.sweep.SweepPromise;
@@ -53,6 +55,17 @@ class NodeConfigTest {
     }
 
     @Test
+    void aSignerHasOneAddressOrSeveralAndItsFilesInTheDataFolder() {
+        assertThat(of(CHAIN).signer()).isEmpty();
+        assertThat(of(CHAIN + "hub.signer.address = []").signer()).isEmpty();
+        assertThat(of(CHAIN + "hub { data-folder = /d, signer { address = \"[::1]:7\", tls.key = /k } }").signer())
+                .contains(new SignerConfig(List.of(InetSocketAddress.createUnresolved("::1", 7)),
+                        new TlsFiles(Path.of("/d/signer-ca.crt"), Path.of("/d/signer-client.crt"), Path.of("/k"))));
+        assertThat(of(CHAIN + "hub.signer.address = [\"a.test:1\", \"b.test:2\"]").signer().orElseThrow().addresses())
+                .map(InetSocketAddress::getPort).containsExactly(1, 2);
+    }
+
+    @Test
     void passwordsAreNotInTheText() {
         NodeConfig config = of(CHAIN + "hub.journal { kind = postgres, url = \"jdbc:postgresql://localhost/hub\","
                 + " user = hub, password = sesame }");
@@ -66,6 +79,9 @@ class NodeConfigTest {
         "hub.alias = \"\" | hub.alias must be 1 to 32 bytes",
         "hub.alias = \"a\\u0000b\" | hub.alias must be 1 to 32 bytes of UTF-8 without control",
         "hub.alias = 123456789012345678901234567890123 | hub.alias must be 1 to 32 bytes",
+        "hub.signer.address = signer.test | hub.signer.address must be empty, \"host:port\", or a list of those",
+        "hub.signer.address = [\"a.test:1\", \"\"] | hub.signer.address must be empty, \"host:port\", or a list",
+        "hub { signer.address = \"a.test:1\", chain.wallet = bitcoind } | hub.chain.wallet must be seed when hub.sig",
         "hub.color = blue | hub.color must be #rrggbb",
         "hub.listen.port = 65536 | hub.listen.port must be a whole number from 0 to 65535, got 65536",
         "hub.listen.port = none | hub.listen.port must be a whole number",

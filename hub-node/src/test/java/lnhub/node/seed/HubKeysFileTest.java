@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.LocalDate;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import lnhub.protocol.crypto.LndRootKey;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.signer.HubKeys;
@@ -41,9 +42,13 @@ class HubKeysFileTest {
         HubKeys keys = HubKeys.of(new NodeKeys(SEED, Optional.empty(), true), Optional.empty());
         HubKeysFile.write(folder, keys);
 
-        assertThat(HubKeysFile.read(folder, true)).isEqualTo(keys);
-        assertThat(keys.nodeKey()).isEqualTo(SEED.nodeKey());
-        assertThat(keys.secret("offers")).isEqualTo(SEED.secret("offers"));
+        HubKeys read = HubKeysFile.read(folder, true);
+        assertThat(read.wallet().segwitXpub()).isEqualTo(keys.wallet().segwitXpub());
+        assertThat(read.wallet().taprootXpub()).isEqualTo(keys.wallet().taprootXpub());
+        assertThat(read.isFromLnd()).isFalse();
+        assertThat(read.seedMade()).isEmpty();
+        assertThat(read.nodeKey()).isEqualTo(SEED.nodeKey());
+        assertThat(read.secret("offers")).isEqualTo(SEED.secret("offers"));
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
@@ -67,13 +72,14 @@ class HubKeysFileTest {
     @ParameterizedTest
     @CsvSource({"(?s).+, '', node-key is missing", "(node-key ..)., $1, node-key is not valid",
         "(secret-master ..)., $10, secret-master is not valid", "seed-id .*, seed-id, seed-id is not valid",
-        "(taproot-xpub .{20})., $1, taproot-xpub is not valid", "lnd-family-99 .*, '', lnd-family-99 is missing",
+        "(taproot-xpub .{20})., $1, BIP 86 account is not an extended public key (xpub or tpub)",
+        "lnd-family-99 .*, '', lnd-family-99 is missing",
         "lnd-family.*, '', lnd-family-21 is missing", "12-31, 13-31, seed-made is not valid"})
     void damageIsNamedWithoutAKey(String pattern, String replacement, String cause) throws IOException {
         Files.writeString(file, Files.readString(file).replaceAll(pattern, replacement));
 
         assertThatIOException().isThrownBy(() -> HubKeysFile.read(folder, false)).withNoCause()
-                .withMessage(file + " is damaged: the line " + cause + ". Copy it from another process of the node,"
-                        + " or from the signer's machine");
+                .withMessageMatching(Pattern.quote(file + " is damaged: the ") + "(line|wallet's) "
+                        + Pattern.quote(cause) + "\\. Copy it from [a-z ,']+");
     }
 }

@@ -3,6 +3,7 @@ package lnhub.protocol.tower;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.End;
@@ -13,6 +14,7 @@ import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.ClaimTransaction;
 import lnhub.protocol.crypto.XChaCha20Poly1305;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.RevokeAndAck;
@@ -64,6 +66,29 @@ class JusticeTransactionTest {
         assertThat(channel.ledger.publish(List.of(justice.signed(victim.node.signer(victim.ref))))).isEmpty();
         assertThat(JusticeBlob.of(breach, script(scriptLength), FEERATE, victim.node.signer(victim.ref),
                 Bytes.wrap(new byte[XChaCha20Poly1305.NONCE_SIZE])).orElseThrow().encrypted().length()).isEqualTo(314);
+    }
+
+    /** The weight is lnd's estimate for a blob without to_remote. */
+    @Test
+    void whatATowerLeavesOfOurOwnBalanceIsSweptByTheChannel() {
+        SplicedPair channel = channel(3_000_000);
+        End victim = channel.alice.end;
+        Bytes revoked = commitment(channel.bob.end);
+        Breach breach = nextRevoked(channel, channel.bob).getFirst().breach().orElseThrow();
+        ClaimTransaction justice = JusticeTransaction.of(breach.withoutOurOutput(), script(22), FEERATE).orElseThrow();
+        assertThat(justice.feeSat()).isEqualTo(FEERATE * 487 / 1000);
+        channel.pair.disconnect();
+        channel.chain.alice.asleepUntil = channel.ledger.height() + 2;
+        channel.chain.bob.mute = true;
+
+        assertThat(channel.ledger.publish(List.of(revoked))).isEmpty();
+        channel.chain.mine(1);
+        assertThat(channel.ledger.publish(List.of(justice.signed(victim.node.signer(victim.ref))))).isEmpty();
+        channel.chain.mineUntilClosed(channel.chain.alice, 200);
+
+        assertThat(channel.chain.book.spends(Set.of(new OutPoint(breach.txid(), breach.toLocal().index()))).values())
+                .map(spend -> spend.transaction().txid()).containsExactly(justice.txid());
+        assertThat(channel.chain.gainedSat(channel.chain.alice)).isEqualTo(breach.toRemote().orElseThrow().amountSat());
     }
 
     @Test
