@@ -30,6 +30,7 @@ public final class Publisher {
 
     private final Chain chain;
     private final Wallet wallet;
+    private final UnsignedFundings unsigned;
     private final RareWarning trouble = new RareWarning();
     /** What the wallet is being told of. Missed blocks come faster than it answers, and claims must get through. */
     private final Set<Bytes32> adopting = ConcurrentHashMap.newKeySet();
@@ -39,6 +40,7 @@ public final class Publisher {
     public Publisher(Chain chain, Wallet wallet) {
         this.chain = chain;
         this.wallet = wallet;
+        this.unsigned = new UnsignedFundings(wallet);
     }
 
     /**
@@ -48,9 +50,12 @@ public final class Publisher {
     public CompletionStage<Wallet.FundedTransaction> fund(
             Bytes script, long amountSat, int feeratePerKw, CoinChoice coins) {
         return wallet.fund(script, amountSat, feeratePerKw, coins).thenCompose(funded ->
-                chain.refusal(funded.signedTx()).thenAccept(refused -> refused.ifPresent(why -> {
+                UnsignedFundings.refusal(chain, funded.signedTx()).thenAccept(refused -> refused.ifPresent(why -> {
                     throw new UnacceptableTransaction(why);
                 }))
+                // A signer's refusal must come before anything is promised to the peer.
+                .thenCompose(_ -> UnsignedFundings.isUnsigned(funded.signedTx()) ? wallet.keep(Wallet.UNNAMED, funded)
+                        : CompletableFuture.<Void>completedFuture(null))
                 .handle((nothing, failure) -> failure == null ? CompletableFuture.completedFuture(funded)
                         : wallet.release(funded.txid()).thenCompose(released ->
                                 CompletableFuture.<Wallet.FundedTransaction>failedFuture(StageFailure.cause(failure))))
@@ -68,8 +73,16 @@ public final class Publisher {
                         : chain.unconfirmedSpends(Set.of(output)).thenApply(after -> !after.isEmpty())));
     }
 
-    /** @return completes once the chain has answered, whatever it said */
+    /**
+     * A funding without witnesses is signed first.
+     *
+     * @return completes once the chain has answered, whatever it said; fails if it could not be signed
+     */
     public CompletionStage<Void> publish(Bytes transaction) {
+        return unsigned.signed(transaction).thenCompose(this::handOver);
+    }
+
+    private CompletionStage<Void> handOver(Bytes transaction) {
         CompletionStage<Published> answer = chain.publish(transaction);
         // Only here it is known that the peer has signed for a funding. Should this fail, it comes with each block.
         answer.thenAccept(published -> {

@@ -71,6 +71,9 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
     private record Looked(boolean withdrawn, ChannelCommand.Snapshot last, Throwable failure) implements Message {
     }
 
+    private record Signing(Boolean withheld, Throwable failure) implements Message {
+    }
+
     private record Checked(Part part, ChannelCommand.Snapshot channel, Throwable failure) implements Message {
     }
 
@@ -168,6 +171,8 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
             case Checked checked -> checked(checked);
             case Look look -> look();
             case Looked looked -> looked(looked);
+            case Signing over when phase == Phase.PUBLISHING && over.failure == null && !over.withheld -> published();
+            case Signing _ -> { }
         }
         boolean over = phase == Phase.FAILED && !making && parts.stream().noneMatch(part -> part.pending)
                 && parts.stream().allMatch(part -> part.idle || part.wanted.isPresent());
@@ -313,7 +318,7 @@ final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
         ChannelState state = looked.last.state();
         if (state instanceof Live) {
             if (!(state instanceof AwaitingSignature)) {
-                published();
+                getContext().pipeToSelf(funding.isWithheld(made.orElseThrow()), Signing::new);
             }
         } else if (services.chain().view().height() > height + 1 || state instanceof Unfunded && looked.withdrawn) {
             // In so many blocks it may have been opened and closed, and the others live. And where nothing is recorded,

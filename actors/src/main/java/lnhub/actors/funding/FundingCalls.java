@@ -97,7 +97,7 @@ public final class FundingCalls {
         return start(Behaviors.setup(context -> {
             ActorRef<OpenStream.Message> self = context.getSelf();
             steps.add(outside.id(), self);
-            return OpenStream.create(services, order, Optional.of(new OutsideFunding(services, outside, addresses,
+            return OpenStream.create(services, order, Optional.of(new OutsideFunding(funding, outside, addresses,
                     () -> steps.remove(outside.id(), self))), updates);
         }));
     }

@@ -2,8 +2,10 @@ package lnhub.actors.funding;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import lnhub.actors.chain.UnacceptableTransaction;
+import java.util.stream.IntStream;
+import lnhub.actors.StageFailure;
 import lnhub.actors.funding.FundingCalls.Outside;
 import lnhub.actors.services.ApiServices;
 import lnhub.actors.services.NodeFacts;
@@ -27,19 +29,25 @@ final class OutsideFunding {
     private static final int P2WSH_SIZE = 34;
 
     private final ApiServices services;
+    private final SharedFunding wallet;
     private final Outside request;
     private final FundingAddresses shown;
     private final Runnable ended;
     private Optional<Outcome.FundingWanted> wanted = Optional.empty();
     private Optional<UnsignedTransaction> verified = Optional.empty();
-    /** Signed, and not given to the channel yet. */
+    /** Signed, or left to the wallet to sign at publication, and not given to the channel yet. */
     private Optional<ChainTransaction> signed = Optional.empty();
+    /** Done when the peers of all other channels that it pays for have signed. */
+    private final CompletableFuture<Void> othersAgreed = new CompletableFuture<>();
+    /** Done when, after that, the wallet has locked the UTXOs of one that it is to sign. */
+    private CompletionStage<?> kept = othersAgreed;
     private boolean over;
 
     /** @param ended run when nobody can go on with it any more */
-    OutsideFunding(ApiServices services, Outside request, FundingAddresses shown, Runnable ended) {
+    OutsideFunding(SharedFunding wallet, Outside request, FundingAddresses shown, Runnable ended) {
         this.shown = shown;
-        this.services = services;
+        this.wallet = wallet;
+        this.services = wallet.services();
         this.request = request;
         this.ended = ended;
     }
@@ -104,21 +112,43 @@ final class OutsideFunding {
                 .count() == 1, "the PSBT pays the channel's address more than once: all but one would be lost");
         Refusals.check(!transaction.inputs().isEmpty(), "the PSBT has no inputs");
         verified = Optional.of(transaction);
-        if (!verify.last()) {
-            return Optional.empty();
-        }
+        return verify.last() ? Optional.of(withoutTransaction(psbt)) : Optional.empty();
+    }
+
+    private Command withoutTransaction(Psbt psbt) {
+        UnsignedTransaction transaction = psbt.transaction();
         for (int i = 0; i < transaction.inputs().size(); i++) {
             Refusals.check(psbt.isNativeSegwit(i), "input " + i + " must be known to spend a segwit output: else the"
                     + " signed transaction may have another id");
         }
-        return Optional.of(given(Bytes.EMPTY, transaction.txid(), transaction.outputs()));
+        return given(Bytes.EMPTY, transaction.txid(), transaction.outputs());
+    }
+
+    /** A validating signer would take it for a payment if it were asked before the peer has signed. */
+    private Optional<Command> signedAtPublication(Psbt psbt) {
+        if (!request.publish()) {
+            return Optional.of(withoutTransaction(psbt));
+        }
+        ChainTransaction transaction = ChainTransaction.parse(psbt.transaction().encode());
+        int index = transaction.outputs().indexOf(output());
+        signed = Optional.of(transaction);
+        kept = othersAgreed.thenCompose(_ -> wallet.keepLeased(transaction, index)).exceptionally(failure -> {
+            throw Refusals.precondition(String.valueOf(StageFailure.cause(failure).getMessage()));
+        });
+        return Optional.empty();
     }
 
     private Optional<Command> finalise(FundingStep.Finalise finalise) {
         UnsignedTransaction agreed = verified.orElseThrow(() ->
                 Refusals.precondition("the funding transaction must be verified before it is signed"));
-        Bytes raw = finalise.transaction().orElseGet(() -> Refusals.read("the PSBT",
-                PsbtTemplate.parse(finalise.psbt().orElseThrow()).finalised(), Psbt::extract));
+        Optional<Psbt> psbt = finalise.psbt().filter(_ -> finalise.transaction().isEmpty()).map(PsbtTemplate::parse)
+                .map(Psbt::finalised);
+        if (services.chain().wallet().signsAtPublication() && psbt.filter(given -> given.transaction().equals(agreed)
+                && IntStream.range(0, agreed.inputs().size()).noneMatch(given::isFinal)).isPresent()) {
+            return signedAtPublication(psbt.orElseThrow());
+        }
+        Bytes raw = finalise.transaction()
+                .orElseGet(() -> Refusals.read("the PSBT", psbt.orElseThrow(), Psbt::extract));
         ChainTransaction transaction = Refusals.read("the transaction", raw, ChainTransaction::parse);
         Refusals.check(transaction.unsigned().equals(agreed), "the signed transaction is not the one that"
                 + " was verified");
@@ -148,12 +178,7 @@ final class OutsideFunding {
      */
     CompletionStage<Boolean> mayPublish() {
         ChainTransaction transaction = signed.orElseThrow();
-        CompletionStage<Boolean> agreed = services.chain().blocks().refusal(transaction.raw()).thenApply(refused -> {
-            refused.ifPresent(why -> {
-                throw Refusals.precondition(new UnacceptableTransaction(why).getMessage());
-            });
-            return true;
-        });
+        CompletionStage<Boolean> agreed = wallet.requireAcceptable(transaction).thenApply(_ -> true);
         for (int i = 0; i < transaction.outputs().size(); i++) {
             TransactionOutput output = transaction.outputs().get(i);
             if (mayPayChannel(output) && !output.equals(output())) {
@@ -164,7 +189,14 @@ final class OutsideFunding {
                 agreed = agreed.thenCombine(other, Boolean::logicalAnd);
             }
         }
-        return agreed;
+        CompletionStage<?> locked = kept;
+        return agreed.thenCompose(all -> {
+            if (!all) {
+                return CompletableFuture.completedStage(false);
+            }
+            othersAgreed.complete(null);
+            return locked.thenApply(_ -> true);
+        });
     }
 
     static boolean mayPayChannel(TransactionOutput output) {

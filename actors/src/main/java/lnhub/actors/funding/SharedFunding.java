@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.UnacceptableTransaction;
+import lnhub.actors.chain.UnsignedFundings;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.Wallet.FundedTransaction;
 import lnhub.actors.services.ApiServices;
@@ -17,11 +18,13 @@ import lnhub.protocol.psbt.Psbt;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.transactions.UnsignedTransaction;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /**
- * One transaction of the wallet that pays for several channels: signed, found acceptable to the mempool, and its coins
- * locked. The wallet knows it by its last channel: once nobody has that any more, its coins are free.
+ * One transaction of the wallet that pays for several channels: found acceptable to the mempool, its coins locked, and
+ * signed unless the wallet signs at publication. The wallet knows it by its last channel: once nobody has that any
+ * more, its coins are free.
  */
 record SharedFunding(ApiServices services, PsbtCalls psbts) {
     private static final int VERSION = 2;
@@ -47,20 +50,52 @@ record SharedFunding(ApiServices services, PsbtCalls psbts) {
     }
 
     private CompletionStage<Made> sign(Bytes32 name, PsbtCalls.Funded funded, List<TransactionOutput> channels) {
-        return psbts.finalizePsbt(funded.psbt()).thenCompose(signed ->
-                services.chain().blocks().refusal(signed.transaction()).thenCompose(refused -> {
-                    refused.ifPresent(why -> {
-                        throw Refusals.precondition(new UnacceptableTransaction(why).getMessage());
-                    });
-                    ChainTransaction tx = ChainTransaction.parse(signed.transaction());
-                    List<OutPoint> places = channels.stream().map(tx.outputs()::indexOf).map(tx::outPoint).toList();
-                    FundedTransaction made = new FundedTransaction(signed.transaction(), tx.txid(),
-                            places.getLast().index(),
-                            funded.leasedSat() - tx.outputs().stream().mapToLong(TransactionOutput::amountSat).sum());
-                    // What is leased, too, the wallet would still sign for programs.
-                    return wallet().keep(name, made).thenCompose(kept -> endLease(name, funded))
-                            .thenApply(kept -> new Made(name, made, places));
+        CompletionStage<Bytes> transaction = wallet().signsAtPublication()
+                ? CompletableFuture.completedStage(Psbt.parse(funded.psbt()).transaction().encode())
+                : psbts.finalizePsbt(funded.psbt()).thenApply(PsbtCalls.Finalized::transaction);
+        return transaction.thenApply(ChainTransaction::parse).thenCompose(tx -> {
+            List<OutPoint> places = channels.stream().map(tx.outputs()::indexOf).map(tx::outPoint).toList();
+            return requireAcceptable(tx).thenCompose(_ -> keep(name, tx, places.getLast().index(), funded.leased()))
+                    .thenApply(made -> new Made(name, made, places));
+        });
+    }
+
+    /** Fails with a refusal when the mempool would not take it. */
+    CompletionStage<Void> requireAcceptable(ChainTransaction tx) {
+        return UnsignedFundings.refusal(services.chain().blocks(), tx.raw()).thenAccept(refused ->
+                refused.ifPresent(why -> {
+                    throw Refusals.precondition(new UnacceptableTransaction(why).getMessage());
                 }));
+    }
+
+    /** Locks the UTXOs of a client's unsigned funding, which must all be the wallet's and leased under one name. */
+    CompletionStage<FundedTransaction> keepLeased(ChainTransaction tx, int channelOutput) {
+        return psbts.leases().thenCompose(all -> {
+            List<PsbtCalls.Leased> inputs =
+                    all.stream().filter(each -> tx.inputSpending(each.utxo().outPoint()).isPresent()).toList();
+            if (inputs.size() != tx.inputs().size()) {
+                throw Refusals.precondition("the PSBT is not signed, and not all its inputs are leased UTXOs of the"
+                        + " wallet");
+            }
+            return keep(inputs.getFirst().lease().name(), tx, channelOutput, inputs);
+        });
+    }
+
+    private CompletionStage<FundedTransaction> keep(Bytes32 name, ChainTransaction tx, int channelOutput,
+            List<PsbtCalls.Leased> inputs) {
+        long inputSat = inputs.stream().mapToLong(each -> each.utxo().amountSat()).sum();
+        var made = new FundedTransaction(tx.raw(), tx.txid(), channelOutput, inputSat - tx.unsigned().outputSat());
+        // What is leased, too, the wallet would still sign for programs.
+        return wallet().keep(name, made)
+                .thenCompose(_ -> wallet().endLease(name, inputs.stream().map(each -> each.utxo().outPoint()).toList()))
+                .thenApply(_ -> made);
+    }
+
+    /** Whether it still waits for the signer, though all peers may have signed. */
+    CompletionStage<Boolean> isWithheld(Made made) {
+        return !UnsignedFundings.isUnsigned(made.transaction.signedTx()) ? CompletableFuture.completedStage(false)
+                : wallet().unseen().thenApply(unseen ->
+                        unseen.stream().anyMatch(each -> each.txid().equals(made.transaction.txid())));
     }
 
     private CompletionStage<Void> endLease(Bytes32 name, PsbtCalls.Funded funded) {

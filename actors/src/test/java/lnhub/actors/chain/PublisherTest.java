@@ -76,6 +76,19 @@ class PublisherTest {
         assertThat(asked.size()).as("after a failure").isEqualTo(3);
     }
 
+    @Test
+    void anUnsignedFundingIsNotReportedOrHandedOverUntilTheWalletHasSigned() {
+        List<CompletableFuture<Void>> asked = new ArrayList<>();
+        Publisher toSlow = toSlowWallet(asked);
+        Bytes unsigned = ChainTransaction.parse(spending("first")).unsigned().encode();
+
+        for (int block = 0; block < 144; block++) {
+            assertThat(toSlow.publish(unsigned)).isNotDone();
+        }
+
+        assertThat(asked.size()).isEqualTo(1);
+    }
+
     private Publisher toSlowWallet(List<CompletableFuture<Void>> asked) {
         return new Publisher(chain, (Wallet) Proxy.newProxyInstance(Wallet.class.getClassLoader(),
                 new Class<?>[] {Wallet.class}, (proxy, method, arguments) -> {
@@ -85,8 +98,9 @@ class PublisherTest {
     }
 
     private static Bytes spending(String deposit) {
-        return Bytes.fromHex("0200000001" + ScriptedChain.transaction(deposit).txid().toHex() + "00000000" + "00"
-                + "fdffffff" + "01" + "40420f0000000000" + "22" + SCRIPT.toHex() + "00000000");
+        return Bytes.fromHex("02000000" + "0001" + "01" + ScriptedChain.transaction(deposit).txid().toHex()
+                + "00000000" + "00" + "fdffffff" + "01" + "40420f0000000000" + "22" + SCRIPT.toHex() + "010151"
+                + "00000000");
     }
 
     /** A channel whose funding_signed the database has lost is forgotten when its funding is not found. */

@@ -15,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import lnhub.actors.api.Refused;
+import lnhub.actors.chain.SignerFailure;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.funding.FundingCalls;
@@ -29,6 +30,8 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.OpenRequest;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.psbt.Psbt;
+import lnhub.protocol.signer.Rule;
+import lnhub.protocol.signer.SignerAnswer;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.transactions.UnsignedTransaction;
@@ -178,7 +181,41 @@ class BatchOpeningTest {
                 .hasMessageContaining("the channels may still open");
     }
 
+    @Test
+    void withAValidatingSignerItIsUnsignedAndNotOpenedBeforeItIsSeen() throws Exception {
+        hub.wallet.signsAtPublication = true;
+        List<ActorRef<Outcome>> outcomes = begin();
+        Bytes transaction = beginWithLast(outcomes).transaction();
+        assertThat(ChainTransaction.parse(transaction).isUnsigned()).isTrue();
+        assertThat(hub.wallet.unseen).map(Wallet.FundedTransaction::signedTx).containsExactly(transaction);
+        lastState = TestStates.awaitingReady(2);
+
+        // The second look begins after the first has had its answer, unless that has ended the opening.
+        for (int looks = hub.wallet.looks.get() + 2; hub.wallet.looks.get() < looks && !answer.isDone();) {
+            outcomes.getLast().tell(new Outcome.Refused("it is asked what it has recorded"));
+            last.expectNoMessage();
+        }
+        assertThat(answer).isNotDone();
+
+        hub.wallet.unseen.clear();
+        outcomes.getLast().tell(new Outcome.Refused("it is asked what it has recorded"));
+        assertThat(TestHub.get(answer)).hasSize(2);
+    }
+
     // --- or none ---
+
+    @Test
+    void aSignerThatRefusesTheFeeEndsAllBeforeAnyPeerIsAskedToSign() {
+        hub.wallet.signsAtPublication = true;
+        hub.wallet.reserves = CompletableFuture.failedFuture(
+                SignerFailure.refused(new SignerAnswer.Refused(Rule.DAILY_FEE_BUDGET, "it is used up")));
+        List<ActorRef<Outcome>> outcomes = begin();
+        outcomes.getFirst().tell(wanted(1));
+        outcomes.getLast().tell(wanted(2));
+
+        first.expectMessageClass(Command.FundingWithdrawn.class);
+        assertNoneIsOpened("the signer refuses (daily-fee-budget)");
+    }
 
     @Test
     void onePeerThatRefusesEndsAllOthers() {

@@ -61,6 +61,9 @@ public final class FakeWallet implements Wallet {
     volatile boolean chainIsSilent;
     /** Whether it still reads the chain: nobody waits so long for an answer, and it does later what it was asked. */
     volatile boolean readsTheChain;
+    volatile boolean signsAtPublication;
+    /** What the signer says to setting a funding's cost aside. */
+    volatile CompletableFuture<Void> reserves = CompletableFuture.completedFuture(null);
 
     /** These are all that it has, confirmed and free. */
     void holds(int count, long eachSat, Bytes script) {
@@ -119,6 +122,11 @@ public final class FakeWallet implements Wallet {
         FundedTransaction funded = new FundedTransaction(Bytes.EMPTY, TestStates.bytes32(6), 0, FEE_SAT);
         held.add(funded.txid());
         return CompletableFuture.completedFuture(funded);
+    }
+
+    @Override
+    public boolean signsAtPublication() {
+        return signsAtPublication;
     }
 
     @Override
@@ -211,9 +219,10 @@ public final class FakeWallet implements Wallet {
 
     @Override
     public CompletionStage<Void> keep(Bytes32 name, FundedTransaction transaction) {
-        held.add(transaction.txid());
-        unseen.add(transaction);
-        return CompletableFuture.completedFuture(null);
+        return reserves.thenRun(() -> {
+            held.add(transaction.txid());
+            unseen.add(transaction);
+        });
     }
 
     @Override

@@ -12,6 +12,8 @@ import java.util.Optional;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Refused.Code;
 import lnhub.actors.chain.Published;
+import lnhub.actors.chain.Unspent;
+import lnhub.actors.chain.Wallet;
 import lnhub.actors.funding.FundingCalls;
 import lnhub.actors.funding.FundingCalls.Outside;
 import lnhub.actors.funding.FundingStep;
@@ -172,7 +174,54 @@ class OutsideFundingTest {
         channel.expectMessageClass(Command.GiveUpOpening.class);
     }
 
+    private Psbt leaveUnsigned(boolean publish) throws Exception {
+        begin(publish);
+        Psbt psbt = paying(CHANNEL);
+        verify(psbt, false);
+        TestHub.get(fundings.step(ID, new FundingStep.Finalise(Optional.of(psbt.encode()), Optional.empty())));
+        return psbt;
+    }
+
+    @Test
+    void withAValidatingSignerTheWalletsOwnPsbtIsSignedAtPublication() throws Exception {
+        hub.wallet.signsAtPublication = true;
+        hub.wallet.coins = List.of(new Wallet.Coin(
+                new Unspent(TestStates.funding(9), 9_000_000, FakeSigner.SCRIPT, 590, 11), "bcrt1q", false));
+        hub.wallet.lease(ID, List.of(TestStates.funding(9)), Wallet.NO_EXPIRY);
+
+        UnsignedTransaction tx = leaveUnsigned(true).transaction();
+
+        channel.expectMessage(new Command.FundingPrepared(tx.encode(), new OutPoint(tx.txid(), 0)));
+        assertThat(hub.wallet.unseen)
+                .containsExactly(new Wallet.FundedTransaction(tx.encode(), tx.txid(), 0, 8_000_000));
+        assertThat(hub.wallet.leases).isEmpty();
+    }
+
+    @Test
+    void anUnsignedPsbtOfAnotherWalletIsNotGivenToTheChannel() throws Exception {
+        hub.wallet.signsAtPublication = true;
+
+        leaveUnsigned(true);
+
+        updates.expectRefused(Code.FAILED_PRECONDITION, "not all its inputs are leased UTXOs of the wallet");
+        channel.expectMessageClass(Command.GiveUpOpening.class);
+    }
+
+    @Test
+    void withoutAValidatingSignerThePsbtMustBeSigned() {
+        assertThatThrownBy(() -> leaveUnsigned(true)).hasMessageContaining("input 0 is not signed");
+    }
+
     // --- somebody else publishes ---
+
+    @Test
+    void withAValidatingSignerItMayBeSignedOnceTheChannelIsPending() throws Exception {
+        hub.wallet.signsAtPublication = true;
+
+        Bytes32 txid = leaveUnsigned(false).transaction().txid();
+
+        channel.expectMessage(new Command.FundingPrepared(Bytes.EMPTY, new OutPoint(txid, 0)));
+    }
 
     @Test
     void theChannelIsPendingOnceThePeerHasSigned() throws Exception {

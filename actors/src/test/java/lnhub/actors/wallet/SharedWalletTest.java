@@ -21,10 +21,13 @@ import java.util.stream.IntStream;
 import lnhub.actors.StageFailure;
 import lnhub.actors.chain.ChainException;
 import lnhub.actors.chain.InsufficientFunds;
+import lnhub.actors.chain.SignerFailure;
 import lnhub.actors.chain.Unspent;
 import lnhub.actors.chain.Wallet;
 import lnhub.actors.chain.WalletTakenOver;
 import lnhub.protocol.claims.FeeInput;
+import lnhub.protocol.signer.Rule;
+import lnhub.protocol.signer.SignerAnswer;
 import lnhub.protocol.sweep.ChannelSweeps;
 import lnhub.protocol.sweep.Estimates;
 import lnhub.protocol.sweep.SweepOrder;
@@ -146,7 +149,8 @@ class SharedWalletTest {
         WalletMember two = started(new WalletMember("two"));
         List<RuntimeException> failures = List.of(new InsufficientFunds(5, 3, 2), new InsufficientFunds(5, 3),
                 new IllegalArgumentException("dust"), new IllegalStateException("the network refused the payment"),
-                new ChainException(ChainException.Kind.BUSY, "starting up"));
+                SignerFailure.refused(new SignerAnswer.Refused(Rule.DAILY_BUDGET, "too much")),
+                SignerFailure.away("no answer"), new ChainException(ChainException.Kind.BUSY, "starting up"));
         for (RuntimeException failed : failures) {
             one.own.funded.add(CompletableFuture.failedFuture(failed));
             assertThat(failure(two.wallet.fund(SCRIPT, 5, 253))).hasSameClassAs(failed)
