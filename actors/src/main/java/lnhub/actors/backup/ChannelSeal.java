@@ -22,6 +22,11 @@ public final class ChannelSeal {
         this.secret = secret;
     }
 
+    /** Names the secret among those of the node. It never changes. */
+    public static String purpose(Bytes32 chainHash) {
+        return "backups of channels on " + chainHash;
+    }
+
     /** The same channels always give the same bytes. */
     public Bytes seal(List<SavedChannel> channels) {
         return BackupParts.join(channels.stream()

@@ -266,7 +266,7 @@ public final class NodeActors {
         directory.rejectHtlc().configure(settings.rejectHtlc());
         tables.followPolicies(directory);
         KryoCodec codec = new KryoCodec(AkkaKryoSerializer.registry(system));
-        this.seal = new ChannelSeal(codec, keys.secret("backups of channels on " + settings.chainHash()));
+        this.seal = new ChannelSeal(codec, keys.secret(ChannelSeal.purpose(settings.chainHash())));
         this.feeds = NodeFeeds.start(system, codec, outside.view(), directory, closingListeners,
                 tables.program().isThere());
         this.paymentChanges = Feed.shared(system, "payments", PaymentView.class, codec);

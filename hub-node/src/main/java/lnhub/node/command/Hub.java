@@ -21,10 +21,11 @@ public final class Hub {
 
     public static void main(String[] arguments) {
         boolean start = arguments.length > 0 && arguments[0].equals("start");
-        if (start) {
+        boolean signer = arguments.length > 0 && arguments[0].equals("signer");
+        if (start || signer) {
             NativeLibrary.unpackPrivately();
         }
-        CommandLine hub = start ? HubCommand.toStart(HubNode::start)
+        CommandLine hub = signer ? HubCommand.ofSigner() : start ? HubCommand.toStart(HubNode::start)
                 : HubCommand.commandLine(HubNode::start, Hub::privateChain, Hub::bitcoind);
         System.exit(hub.execute(arguments));
     }

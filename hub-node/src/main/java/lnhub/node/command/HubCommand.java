@@ -38,6 +38,12 @@ public final class HubCommand implements Runnable {
                 .setExecutionExceptionHandler(HubCommand::failed);
     }
 
+    /** Knows only {@code signer}, so that a signer's process loads nothing of the hub. */
+    static CommandLine ofSigner() {
+        return Arguments.readAsTyped(new CommandLine(new HubCommand()).addSubcommand(new SignerCommand()))
+                .setExecutionExceptionHandler(HubCommand::failed);
+    }
+
     /** @param chains for the demonstration. @param bitcoinds for the demonstration on a real bitcoind */
     public static CommandLine commandLine(
             RunningNode.Starter nodes, DemoChain.Starter chains, DemoChain.Starter bitcoinds) {

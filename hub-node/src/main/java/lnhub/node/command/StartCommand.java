@@ -110,7 +110,7 @@ final class StartCommand implements Callable<Integer> {
      * Java ends by itself only for a full heap. What the thread was to do is never answered, and the journal may wait
      * for it for ever. Not in order: that needs threads.
      */
-    private static void died(Thread thread, Throwable why) {
+    static void died(Thread thread, Throwable why) {
         if (!(why instanceof OutOfMemoryError)) {
             LOG.error("the thread {} has died", thread.getName(), why);
             return;

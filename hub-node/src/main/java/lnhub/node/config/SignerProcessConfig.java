@@ -11,9 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import lnhub.node.bitcoind.BitcoindConfig;
+import lnhub.node.signer.store.Database;
 import lnhub.node.wallet.Addresses;
 import lnhub.protocol.signer.rules.SignerPolicy;
 import lnhub.protocol.units.Bytes;
@@ -35,16 +37,6 @@ public record SignerProcessConfig(Path folder, Networks network, Optional<Path> 
     /** The penalty is due after a quarter of the delay, and a breach is seen only once it is buried. */
     private static final int DELAY_PER_DEPTH = 4;
 
-    /** @param url empty for H2 in the signer's folder */
-    public record Database(Optional<String> url, String user, String password) {
-
-        /** Without the password, which must not be logged. */
-        @Override
-        public String toString() {
-            return url.map(given -> given.split("\\?")[0]).orElse("H2");
-        }
-    }
-
     /** What differs from one new signer to the next. */
     public record First(String network, String host, int port, String databaseUrl, String rpcUrl, String cookieFile,
             String chainUser, String passphraseFile) {
@@ -56,6 +48,11 @@ public record SignerProcessConfig(Path folder, Networks network, Optional<Path> 
             return of(folder, ConfigFactory.parseString(text(this),
                     ConfigParseOptions.defaults().setOriginDescription("the settings for these options")));
         }
+    }
+
+    /** As {@code hub.network} names it. */
+    public String networkName() {
+        return network.name().toLowerCase(Locale.ROOT);
     }
 
     /** A commented file with every setting. Those that a file leaves out have the values that stand here. */
@@ -138,20 +135,20 @@ public record SignerProcessConfig(Path folder, Networks network, Optional<Path> 
         Settings signer = Settings.at(all, ROOT);
         String name = signer.oneOf("network", NodeConfig.BITCOIN_RPC_PORTS.keySet());
         Networks network = Networks.of(name);
-        Database database = database(signer.section("database"));
+        Database database = database(signer.section("database"), folder);
         int buriedDepth = (int) signer.integer("buried-depth", 1, 100);
         return new SignerProcessConfig(folder, network, NodeConfig.file(signer.section("seed"), "passphrase-file"),
                 NodeConfig.address(signer.section("listen")), database, chain(signer.section("chain"), name),
                 buriedDepth, policy(signer, network, buriedDepth),
                 signer.section("log").parsed("level", LogLevels.ALLOWED, LogLevels::checked),
-                network.isMainnet() && database.url().isEmpty() ? List.of("signer.database.url is empty, and H2 can"
+                network.isMainnet() && !database.isPostgresql() ? List.of("signer.database.url is empty, and H2 can"
                         + " forget what it has stored when the power fails: the signer could then sign a revoked"
                         + " commitment. Use PostgreSQL on mainnet") : List.of());
     }
 
-    private static Database database(Settings database) {
-        return new Database(Optional.of(database).filter(it -> !it.text("url").isEmpty()).map(JournalUrl::read),
-                database.text("user"), database.text("password"));
+    private static Database database(Settings database, Path folder) {
+        return database.text("url").isEmpty() ? Database.h2(folder)
+                : new Database(JournalUrl.read(database), database.text("user"), database.text("password"));
     }
 
     private static BitcoindConfig chain(Settings chain, String network) {

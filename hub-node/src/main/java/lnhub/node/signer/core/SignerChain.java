@@ -13,8 +13,13 @@ import lnhub.protocol.units.Bytes;
  */
 public interface SignerChain extends AutoCloseable {
 
-    /** Completes once it has connected all blocks that bitcoind has. Until then hubs are turned away. */
+    /** Completes once it has connected bitcoind's blocks, or cannot do that soon. Until then hubs are turned away. */
     CompletableFuture<Void> caughtUp();
+
+    /** Whether it has lately seen all buried blocks. Called during a decision, so it must not block. */
+    default boolean isCurrent() {
+        return true;
+    }
 
     /**
      * Asks bitcoind. It may block, and is called from several threads, never during a decision.

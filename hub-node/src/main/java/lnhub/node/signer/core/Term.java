@@ -173,6 +173,11 @@ final class Term implements Decisions {
         }
 
         @Override
+        public boolean isChainCurrent() {
+            return chain.join().isCurrent();
+        }
+
+        @Override
         public boolean isWallet(Bytes script) {
             return chain.join().isWallet(script);
         }

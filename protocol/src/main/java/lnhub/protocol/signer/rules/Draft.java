@@ -128,6 +128,7 @@ final class Draft {
     /** After outgoing HTLCs have been added. */
     void requireRoomForHtlcs() {
         requireRunning();
+        require(Rule.COVER, context.isChainCurrent(), "its bitcoind is behind or unreachable");
         Exposure after = exposure();
         long moreMsat = after.uncoveredMsat() - state.exposure().uncoveredMsat();
         long roomMsat = spending.roomMsat(policy.dailyBudgetSat(), nowMs) - state.exposure().uncoveredMsat();

@@ -18,6 +18,11 @@ public interface SignerContext {
     /** The estimate for the next block, in satoshi per 1,000 weight units; 0 if there is none. */
     int feeratePerKw();
 
+    /** Whether the buried blocks were all connected lately, so that a funding without a spend is unspent. */
+    default boolean isChainCurrent() {
+        return true;
+    }
+
     /** Whether a rescan from the seed would find what is paid to this script. */
     boolean isWallet(Bytes script);
 
