@@ -17,6 +17,7 @@ import lnhub.node.wallet.BirthHeight;
 import lnhub.node.wallet.BitcoindWallet;
 import lnhub.node.wallet.DatabaseWalletStore;
 import lnhub.node.wallet.SeedWallet;
+import lnhub.node.wallet.StoredIndexes;
 import lnhub.node.wallet.TransactionLog;
 import lnhub.node.wallet.WalletSigner;
 import lnhub.persistence.tables.WalletTransactions;
@@ -72,7 +73,7 @@ final class NodeWallet {
         return switch (config.chain().wallet()) {
             case SEED -> SeedWallet.open(chain, signer, network.bitcoin(),
                     () -> seedMade.map(day -> BirthHeight.of(chain, day)).orElse(0),
-                    store("seed", "wallet.dat", takenOver),
+                    store(StoredIndexes.WALLET, StoredIndexes.FORMER_FILE, takenOver),
                     TransactionLog.open(new WalletTransactions(tables), InstantSource.system(), changed),
                     config.recoveryWindow());
             case BITCOIND -> {

@@ -91,7 +91,7 @@ final class NodeFolderOptions {
                 .toAbsolutePath().normalize();
     }
 
-    private Optional<Path> settingsFile() {
+    Optional<Path> settingsFile() {
         return file.or(() -> Optional.of(namedFolder().resolve(NewFolders.SETTINGS))
                 .filter(usual -> !Files.notExists(usual)));
     }

@@ -179,6 +179,11 @@ public final class DatabaseEpoch implements AutoCloseable {
         return !Files.notExists(folder.resolve(FILE), LinkOption.NOFOLLOW_LINKS);
     }
 
+    /** Whether the database has all that this data folder has seen of it. Changes nothing. */
+    public static boolean vouchesFor(Path folder, DataSource tables) throws IOException, SQLException {
+        return new Processes(tables).follows(read(folder.resolve(FILE)).seen());
+    }
+
     /** A row is retired only when it is certain that the file does not name it. */
     private static void replace(Path file, DataSource tables, Noted before, Noted now)
             throws IOException, SQLException {

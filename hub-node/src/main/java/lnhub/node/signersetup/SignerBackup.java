@@ -34,7 +34,8 @@ public record SignerBackup(List<SavedChannel> channels) {
         return new SavedChannel(channel.params(), funding.output(), Optional.empty(),
                 funding.isBuried() ? funding.height() : channel.addedAtHeight(), List.of(),
                 channel.fundings().stream().filter(splice -> splice.stage() == SignedFunding.Stage.SIGNED
-                        && splice.parent().equals(Optional.of(funding.outPoint()))).map(SignedFunding::output).toList());
+                        && splice.parent().equals(Optional.of(funding.outPoint())))
+                        .map(SignedFunding::output).toList());
     }
 
     /** Under the hub's secret, so that the seed's passphrase is not needed. */

@@ -120,6 +120,19 @@ public final class RevokedHtlcs {
         return List.copyOf(htlcs);
     }
 
+    /** One row. */
+    public record Chunk(long firstIndex, List<RevokedHtlc> records) {
+    }
+
+    /** A channel's chunks from this index on, in order. @param limit rows, 1 to {@link #MAX_SLICE} */
+    public List<Chunk> page(Bytes32 channel, long fromIndex, int limit) throws SQLException {
+        Sql.requireLimit(limit, MAX_SLICE);
+        return Sql.query(dataSource, "SELECT first_index, records FROM revoked_htlcs WHERE channel = ? "
+                + "AND first_index >= ? ORDER BY first_index FETCH FIRST ? ROWS ONLY",
+                row -> new Chunk(row.getLong(1), RevokedHtlc.decode(Bytes.wrap(row.getBytes(2)))),
+                channel.unsafeArray(), fromIndex, limit);
+    }
+
     /**
      * Deletes a slice of the HTLCs whose last commitment has a number below this one, in one transaction. A chunk that
      * has others too keeps those.
