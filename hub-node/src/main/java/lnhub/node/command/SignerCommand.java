@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 
 /** The validating signer's commands. All but adopt run on the signer's machine. */
 @Command(name = "signer", description = "Run a validating signer, which keeps the seed away from the hub.",
-        synopsisSubcommandLabel = "COMMAND", subcommands = {SignerInit.class, SignerStart.class})
+        synopsisSubcommandLabel = "COMMAND", subcommands = {SignerInit.class, SignerAdopt.class, SignerStart.class})
 final class SignerCommand implements Runnable {
 
     @Spec
