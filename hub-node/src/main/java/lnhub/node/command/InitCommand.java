@@ -95,6 +95,9 @@ sealed class InitCommand implements Callable<Integer> permits SignerInit {
         out.println();
         if (restore) {
             explainRestore(out, plain);
+            folders.signer().ifPresent(_ -> out.println("This signer knows neither the node's channels nor how far its"
+                    + " wallet is used. If the node has had funds, use \"hub init --restore\", and then"
+                    + " \"hub signer adopt\"."));
         } else {
             show(out, seed.toMnemonic(), plain.made().orElseThrow());
         }

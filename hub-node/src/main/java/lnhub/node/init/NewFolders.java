@@ -78,6 +78,10 @@ public final class NewFolders {
         }
         for (Path folder : folders()) {
             requireNoSeed(folder);
+            // A restore without a signer is the way back from one that is lost.
+            if (HubKeysFile.isIn(folder) && (!restores || signer.isPresent())) {
+                throw new IOException(folder + " belongs to a node with a signer: choose another --data-folder");
+            }
             if (!restores) {
                 DataFolder.requireNoJournal(folder);
             }
@@ -88,9 +92,6 @@ public final class NewFolders {
     }
 
     static void requireNoSeed(Path folder) throws IOException {
-        if (HubKeysFile.isIn(folder)) {
-            throw new IOException(folder + " belongs to a node with a signer: choose another --data-folder");
-        }
         if (DataFolder.hasSeed(folder)) {
             throw new IOException(folder.resolve(SeedFile.NAME)
                     + " exists, and a seed is never overwritten: choose another --data-folder");

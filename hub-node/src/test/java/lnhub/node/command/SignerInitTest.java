@@ -10,15 +10,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import lnhub.node.config.SignerProcessConfig;
+import lnhub.node.init.FirstSettings;
+import lnhub.node.init.NewFolders;
 import lnhub.node.seed.HubKeysFile;
 import lnhub.node.seed.Passphrase;
 import lnhub.node.seed.SeedFile;
 import lnhub.node.signer.wire.TlsFiles;
 import lnhub.node.signersetup.SignerFolder;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,5 +97,19 @@ class SignerInitTest {
         try (Stream<Path> files = Files.walk(data())) {
             assertThat(files.filter(Files::isRegularFile)).containsExactly(data().resolve(file));
         }
+    }
+
+    @Test
+    void theWordsAloneLeadBackFromASignerThatIsLost() throws Exception {
+        assertThat(run("signer init")).as(err.toString()).isZero();
+        NewFolders hub = new NewFolders(data().resolve("hub"),
+                new FirstSettings("regtest", "hub", Optional.empty(), Optional.empty(), Optional.empty()), List.of(),
+                Optional.empty());
+        SeedFile seed = SeedFile.read(data().resolve("signer/seed.txt"));
+
+        hub.check(true);
+        hub.write(seed, seed.open(Passphrase.of(Optional.empty())));
+
+        assertThat(data().resolve("hub/seed.txt")).hasSameBinaryContentAs(data().resolve("signer/seed.txt"));
     }
 }

@@ -57,7 +57,7 @@ class SignerProcessConfigTest {
             signer.chain.user = me                 | signer.chain.user must be empty when signer.chain.cookie-file
             signer.database.url = "jdbc:h2:mem:"   | signer.database.url must be like
             signer.allowed-addresses = [nowhere]   | signer.allowed-addresses must be a list of addresses
-            signer.listen = 9738                   | signer.listen is not a setting
+            signer.listen = 9738                   | signer.listen must be a section
             signer {                               | cannot read the configuration
             """)
     void aWrongSettingIsNamed(String line, String error) {
