@@ -173,14 +173,8 @@ public record TxNegotiation(TxTerms terms, SortedMap<Long, SharedTransaction.Inp
         NegotiationFailure.check(!outPoint.equals(terms.sharedInput().outPoint()),
                 "the funding input must have no prevtx");
         // Else its signer could change the txid, and with it void our commitments.
-        NegotiationFailure.check(isWitnessProgram(spent.scriptPubkey()), "an input does not spend a segwit output");
+        NegotiationFailure.check(spent.isSegwit(), "an input does not spend a segwit output");
         return new SharedTransaction.Input(sender, outPoint, add.sequence(), spent);
-    }
-
-    private static boolean isWitnessProgram(Bytes script) {
-        return ShutdownScript.isAcceptable(script, true)
-                || script.length() >= 4 && script.length() <= 42 && script.at(0) == 0
-                        && script.at(1) == script.length() - 2;
     }
 
     private SharedTransaction.Output output(TxAddOutput add, Owner sender) {

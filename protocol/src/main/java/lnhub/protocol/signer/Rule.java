@@ -24,7 +24,7 @@ public enum Rule {
     SIGNED_SUCCESSOR,
     /** Our commitment is either revoked or signed for publishing, never both. */
     REVOKED_OR_PUBLISHED,
-    /** We pay into a funding output only once the peer has signed our commitment on it. */
+    /** We pay into a funding output only if its txid is final and the peer has signed our commitment on it. */
     COMMITMENT_FIRST,
     /** A splice is built on, and locked, only when the signer has seen its funding buried. */
     BURIED_FUNDING,

@@ -23,4 +23,11 @@ public record TransactionOutput(long amountSat, Bytes scriptPubkey) implements C
     public boolean isP2wsh() {
         return mayBeP2wsh() && scriptPubkey.unsafeArray()[0] == 0;
     }
+
+    /** Whether it pays a witness program, so that its spender cannot change the txid (BIP 141). */
+    public boolean isSegwit() {
+        int length = scriptPubkey.length();
+        return length >= 4 && length <= 42 && scriptPubkey.at(1) == length - 2
+                && (scriptPubkey.at(0) == Op.ZERO || scriptPubkey.at(0) >= Op.ONE && scriptPubkey.at(0) <= Op.SIXTEEN);
+    }
 }

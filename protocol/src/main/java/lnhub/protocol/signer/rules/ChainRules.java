@@ -157,7 +157,7 @@ final class ChainRules {
         for (TrackedHtlc htlc : channel.htlcs()) {
             channel.revoked(htlc).ifPresent(records::add);
             boolean carried = htlc.remote().has(latest.number());
-            owedMsat += !carried ? 0 : htlc.offered() ? htlc.amountMsat() : channel.stakeMsat(htlc);
+            owedMsat += !carried ? 0 : htlc.offered() ? htlc.amountMsat() : channel.stakeMsat(List.of(htlc));
             channel.end(htlc, carried ? !htlc.offered() : htlc.isPaidIn(Side.REMOTE, latest.number()));
         }
         List<Claim> claims = new PenaltyClaims(channel.on(channel.funding()), revoked)
@@ -196,12 +196,14 @@ final class ChainRules {
             return;
         }
         ChannelDraft channel = draft.edit(known);
+        // This very block may have the funding.
+        neverFunded &= !channel.funding().isBuried();
         for (TrackedHtlc htlc : channel.htlcs()) {
             if (neverFunded || height > htlc.cltvExpiry() + UNCLAIMED_BLOCKS) {
                 channel.end(htlc, htlc.offered() && !htlc.isReserved());
             }
         }
-        channel.forgotten = neverFunded && !channel.funding().isBuried() || channel.htlcs().isEmpty() && known.spend()
+        channel.forgotten = neverFunded || channel.htlcs().isEmpty() && known.spend()
                 .filter(spend -> height - spend.height() > FORGOTTEN_AFTER_BLOCKS).isPresent();
     }
 

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.claims.FundedChannel;
@@ -103,9 +104,9 @@ final class ChannelDraft {
     CommitmentTerms terms(Side side, Version version, SignedFunding funding) {
         List<CommitmentHtlc> carried = htlcs.values().stream().filter(htlc -> htlc.span(side).has(version.number()))
                 .map(htlc -> htlc.in(side)).toList();
-        long ourMsat = version.balanceMsat() + 1000 * funding.splicedSat();
-        long peerMsat = 1000 * funding.output().capacitySat() - ourMsat
-                - carried.stream().mapToLong(CommitmentHtlc::amountMsat).sum();
+        long ourMsat = Math.addExact(version.balanceMsat(), Math.multiplyExact(funding.splicedSat(), 1000));
+        long peerMsat = 1000 * funding.output().capacitySat()
+                - carried.stream().mapToLong(CommitmentHtlc::amountMsat).reduce(ourMsat, Math::addExact);
         FundedChannel shape = on(funding);
         return side == Side.LOCAL
                 ? new CommitmentTerms(shape.local(), shape.ours(), shape.theirs(), version.number(),
@@ -120,10 +121,15 @@ final class ChannelDraft {
             return 0;
         }
         long mostSat = 0;
-        for (SignedFunding funding : confirmable()) {
-            long ourSat = remote.getLast().balanceMsat() / 1000 + funding.splicedSat();
-            long leftSat = Math.max(0, funding.output().capacitySat() - funding.mostBurntSat());
-            mostSat = Math.max(mostSat, ourSat - leftSat - draft.policy.maxDustExposureSat());
+        SignedFunding current = funding();
+        for (SignedFunding funding : fundings) {
+            // Also a splice that is not signed yet, since signing it is never refused for a budget.
+            if (funding == current || funding.spends(current)) {
+                long peerSat = funding.output().capacitySat() - funding.splicedSat()
+                        - remote.getLast().balanceMsat() / 1000;
+                mostSat = Math.max(mostSat, Math.min(funding.mostBurntSat(), funding.output().capacitySat())
+                        - Math.max(0, peerSat) - draft.policy.maxDustExposureSat());
+            }
         }
         return mostSat * 1000;
     }
@@ -154,10 +160,12 @@ final class ChannelDraft {
         draft.change(htlc.paymentHash(), account -> account.counting(htlc, -1).paying(msat));
     }
 
-    /** What the accounts lose if it is lost. */
-    long stakeMsat(TrackedHtlc htlc) {
-        return htlc.offered() && !htlc.isReserved() || htlc.covers()
-                ? Math.min(htlc.amountMsat(), draft.account(htlc.paymentHash()).atRiskMsat()) : 0;
+    /** What the accounts lose if these are lost. Cover beyond what has gone out is worth nothing. */
+    long stakeMsat(List<TrackedHtlc> lost) {
+        return lost.stream().filter(htlc -> htlc.offered() && !htlc.isReserved() || htlc.covers())
+                .collect(Collectors.toMap(TrackedHtlc::paymentHash, TrackedHtlc::amountMsat, Long::sum))
+                .entrySet().stream()
+                .mapToLong(sum -> Math.min(sum.getValue(), draft.account(sum.getKey()).atRiskMsat())).sum();
     }
 
     /** After a change of commitments or funding: finds the HTLCs that cover, and ends those that are over. */

@@ -75,6 +75,10 @@ final class Draft {
     int requireFeerate(long feeratePerKw) {
         int limit = Math.clamp((long) ESTIMATE_MULTIPLE * context.feeratePerKw(), FEERATE_FLOOR_PER_KW,
                 Integer.MAX_VALUE);
+        if (feeratePerKw < 0) {
+            // Times a weight, it could overflow to any fee.
+            throw new IllegalArgumentException("a feerate of " + feeratePerKw + " sat/kw");
+        }
         require(Rule.FEERATE, feeratePerKw <= limit, "a feerate of %d sat/kw is above its limit of %d sat/kw",
                 feeratePerKw, limit);
         return limit;

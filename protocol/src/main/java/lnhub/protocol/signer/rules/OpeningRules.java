@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import lnhub.protocol.channel.AwaitingSignature;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
@@ -15,10 +16,12 @@ import lnhub.protocol.channel.commitment.SideParams;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.signer.Rule;
 import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.signer.rules.SignedChannel.Version;
+import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.CommitmentSpec;
 import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.LndKeyPath;
@@ -65,6 +68,12 @@ record OpeningRules(Draft draft) {
         draft.require(Rule.CHANNEL_LIMITS, peerWaits >= draft.policy.minToSelfDelay(), "a to_self_delay of %d blocks"
                 + " is too short to punish a breach: min-to-self-delay is %d", peerWaits,
                 draft.policy.minToSelfDelay());
+        Basepoints points = params.remote().basepoints();
+        // Else no penalty could be built, and the block with a breach could never be connected.
+        if (!Stream.of(points.revocation(), points.payment(), points.delayedPayment(), points.htlc())
+                .allMatch(Secp256k1::isValid)) {
+            throw new IllegalArgumentException("a basepoint of the peer's is not on the curve");
+        }
         for (SideParams side : List.of(params.local(), params.remote())) {
             draft.require(Rule.CHANNEL_LIMITS, side.toSelfDelay() <= MAX_TO_SELF_DELAY,
                     "a to_self_delay of %d blocks is above %d", side.toSelfDelay(), MAX_TO_SELF_DELAY);

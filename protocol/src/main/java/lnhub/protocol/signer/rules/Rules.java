@@ -49,8 +49,8 @@ public final class Rules {
     public static List<OutPoint> inputs(SignerRequest request) {
         return switch (request) {
             case SignerRequest.SignClaim claim -> inputs(claim.transaction());
-            case SignerRequest.AddSplice add ->
-                    add.splice().inputsOf(Owner.LOCAL).stream().map(SharedTransaction.Input::outPoint).toList();
+            case SignerRequest.AddSplice add -> add.splice().inputs().stream()
+                    .filter(input -> input.owner() != Owner.SHARED).map(SharedTransaction.Input::outPoint).toList();
             default -> List.of();
         };
     }

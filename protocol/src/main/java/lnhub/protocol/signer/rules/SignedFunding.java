@@ -26,7 +26,7 @@ public record SignedFunding(FundingOutput output, Optional<OutPoint> parent, lon
     public enum Stage {
         /** Nothing: it may be dropped. */
         ADDED,
-        /** A commitment of the peer's, so its balances can never be others. */
+        /** A commitment of the peer's or an input of the wallet, so its balances can never be others. */
         COMMITTED,
         /** The splice itself, so it may confirm. The first funding needs no signature of the channel's. */
         SIGNED

@@ -26,15 +26,21 @@ record SpendingRules(Draft draft) {
         UnsignedTransaction transaction = request.transaction();
         List<OutPoint> own = request.own().stream().map(input -> transaction.inputs().get(input.index()).outPoint())
                 .toList();
-        boolean isChargedSplice = fundingsOf(transaction.txid())
-                .anyMatch(funding -> funding.parent().isPresent() && funding.walletInputs().containsAll(own));
-        if (!isChargedSplice) {
-            charge(transaction, request.parent(), index -> Stream.concat(
-                    request.own().stream().filter(input -> input.index() == index)
-                            .map(WalletRequest.OwnInput::amountSat),
-                    request.spent().stream().skip(index).limit(1).map(TransactionOutput::amountSat))
-                    .reduce(0L, Math::max), 0);
+        Bytes32 txid = transaction.txid();
+        for (SignedChannel channel : draft.state.channelsOf(txid)) {
+            for (SignedFunding splice : channel.fundings()) {
+                if (splice.outPoint().txid().equals(txid) && splice.parent().isPresent()
+                        && splice.walletInputs().containsAll(own)) {
+                    // It was charged when it was added. It must not come back with these inputs as the peer's.
+                    draft.edit(channel).put(splice.committed(0));
+                    return;
+                }
+            }
         }
+        charge(transaction, request.parent(), index -> Stream.concat(
+                request.own().stream().filter(input -> input.index() == index).map(WalletRequest.OwnInput::amountSat),
+                request.spent().stream().skip(index).limit(1).map(TransactionOutput::amountSat))
+                .reduce(0L, Math::max), 0);
     }
 
     void reserve(WalletRequest.Reserve request) {
@@ -76,11 +82,18 @@ record SpendingRules(Draft draft) {
                 funding.output().capacitySat() - close.outputSat(), allowanceSat(channel)));
     }
 
-    /** What the end of a channel may still cost beyond the budgets: a fixed amount, and half of its HTLCs. */
+    /**
+     * What the end of a channel may still cost beyond the budgets: a fixed amount, and half of its HTLCs. One forward
+     * can be at stake in any number of channels, so those halves together are at most max-in-flight-sat.
+     */
     private long allowanceSat(ChannelDraft channel) {
-        long stakeSat = channel.htlcs().stream().mapToLong(channel::stakeMsat).sum() / 1000;
-        return !channel.funding().isBuried() ? 0
-                : Math.max(0, draft.policy.maxCloseFeeSat() + stakeSat / 2 - channel.closes.overdraftSat());
+        long fixedSat = draft.policy.maxCloseFeeSat();
+        long halfSat = channel.stakeMsat(channel.htlcs()) / 2000;
+        long othersSat = halfSat == 0 ? 0 : draft.state.channels().stream()
+                .filter(other -> !other.params().ref().equals(channel.params.ref()))
+                .mapToLong(other -> Math.max(0, other.closes().overdraftSat() - fixedSat)).sum();
+        return !channel.funding().isBuried() ? 0 : Math.max(0, fixedSat - channel.closes.overdraftSat()
+                + Math.clamp(draft.policy.maxInFlightSat() - othersSat, 0, halfSat));
     }
 
     private static void overdraw(ChannelDraft channel, boolean mutual, long sat) {
@@ -116,6 +129,9 @@ record SpendingRules(Draft draft) {
                     && funding.outPoint().txid().equals(transaction.txid()) && funding.isAmong(outputs)) {
                 draft.require(Rule.COMMITMENT_FIRST, funding.validated() >= 0,
                         "the peer has not signed our first commitment of channel %s", channel.params().ref());
+                if (inputs.size() > 1) {
+                    inputs.forEach(input -> requireSegwit(input, parsed));
+                }
                 // A push was charged with the channel.
                 returnedSat[funding.outPoint().index()] = funding.output().capacitySat();
             }
@@ -129,13 +145,20 @@ record SpendingRules(Draft draft) {
      * understate the other input would make one transaction with a huge fee (CVE-2020-14199).
      */
     long valueSat(OutPoint input, Optional<ChainTransaction> parent, long statedSat) {
-        if (!draft.enforces(Rule.KNOWN_INPUTS)) {
-            return statedSat;
-        }
+        return draft.enforces(Rule.KNOWN_INPUTS) ? spent(input, parent).amountSat() : statedSat;
+    }
+
+    /** Any other input lets its owner change the txid, and no commitment would spend the funding output. */
+    void requireSegwit(OutPoint input, Optional<ChainTransaction> parent) {
+        draft.require(Rule.COMMITMENT_FIRST, spent(input, parent).isSegwit(),
+                "the input %s:%d of a funding does not spend a segwit output", input.txid().reversed(), input.index());
+    }
+
+    private TransactionOutput spent(OutPoint input, Optional<ChainTransaction> parent) {
         return parent.filter(transaction -> transaction.txid().equals(input.txid()))
                 .map(transaction -> transaction.outputs().get(input.index())).or(() -> draft.context.output(input))
                 .orElseThrow(() -> new Draft.Refusal(Rule.KNOWN_INPUTS, "its bitcoind does not have the output "
-                        + input.txid().reversed() + ":" + input.index())).amountSat();
+                        + input.txid().reversed() + ":" + input.index()));
     }
 
     long returnedSat(List<TransactionOutput> outputs) {
@@ -148,10 +171,5 @@ record SpendingRules(Draft draft) {
         return draft.state.channelsOf(input.txid()).stream().flatMap(channel -> channel.closes().published().stream())
                 .anyMatch(ours -> ours.txid().equals(input.txid())
                         && ours.delayedScript().equals(output.scriptPubkey()));
-    }
-
-    private Stream<SignedFunding> fundingsOf(Bytes32 txid) {
-        return draft.state.channelsOf(txid).stream().flatMap(channel -> channel.fundings().stream())
-                .filter(funding -> funding.outPoint().txid().equals(txid));
     }
 }

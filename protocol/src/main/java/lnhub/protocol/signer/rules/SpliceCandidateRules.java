@@ -46,6 +46,10 @@ record SpliceCandidateRules(Draft draft, ChannelDraft channel) {
         draft.require(Rule.ONE_FUNDING, outPoints(splice, Owner.REMOTE).stream().noneMatch(this::isFunding),
                 "the splice spends the funding of another channel");
         channel.fundings.removeIf(known -> known.stage() == SignedFunding.Stage.ADDED);
+        // Of two outputs of one transaction, only one would be watched.
+        draft.require(Rule.ONE_FUNDING, channel.fundings.stream()
+                .noneMatch(known -> known.outPoint().txid().equals(candidate.outPoint().txid())),
+                "the splice has another funding output of the channel");
         if (channel.fundings.size() >= MAX_FUNDINGS) {
             throw new IllegalArgumentException("the channel has " + MAX_FUNDINGS + " candidates of a splice");
         }
@@ -53,6 +57,8 @@ record SpliceCandidateRules(Draft draft, ChannelDraft channel) {
         channel.terms(Side.LOCAL, channel.versions(Side.LOCAL).getLast(), candidate);
 
         SpendingRules spending = new SpendingRules(draft);
+        outPoints(splice, Owner.REMOTE).forEach(input -> spending.requireSegwit(input, Optional.empty()));
+        walletInputs.forEach(input -> spending.requireSegwit(input, Optional.empty()));
         long inputSat = splice.inputsOf(Owner.LOCAL).stream().mapToLong(input -> spending.valueSat(input.outPoint(),
                 Optional.empty(), input.spent().amountSat())).sum();
         draft.charge(Stream.concat(Stream.of(parent.outPoint()), walletInputs.stream()).toList(),
