@@ -32,6 +32,9 @@ final class Architecture {
     private static final Set<String> HARMLESS = Set.of("java.io.ByteArrayInputStream",
             "java.io.ByteArrayOutputStream", "java.io.IOException", "java.io.UncheckedIOException",
             "java.io.Serializable", "java.net.InetAddress", "java.net.UnknownHostException");
+    private static final Set<String> BITCOIND_CLIENT = Set.of("lnhub.node.bitcoind.BitcoindRpc",
+            "lnhub.node.bitcoind.BitcoindConfig", "lnhub.node.bitcoind.RpcError", "lnhub.node.bitcoind.HttpPosts",
+            "lnhub.actors.chain.ChainException");
     private static final Set<String> THREADS = Set.of("java.lang.Thread", "java.lang.Process", "java.lang.Runtime",
             "java.lang.ProcessBuilder", "java.util.Timer");
     private static final Set<String> CHANCE = Set.of("java.util.Random", "java.util.SplittableRandom",
@@ -100,6 +103,20 @@ final class Architecture {
         return noClasses().that().resideInAPackage("lnhub..")
                 .and().resideOutsideOfPackages("lnhub.node.sandbox..", "lnhub.node.command..", "lnhub.load..").should()
                 .dependOnClassesThat().resideInAPackage("lnhub.node.sandbox..");
+    }
+
+    /**
+     * The signer is what an operator must audit, so it uses little. Its client runs in the hub. Of the hub's code it
+     * may use the client of bitcoind, with its JSON and its exception.
+     */
+    static ArchRule signer() {
+        DescribedPredicate<JavaClass> trusted = resideInAPackage("lnhub.node.signer..")
+                .and(not(resideInAPackage("lnhub.node.signer.client..")));
+        DescribedPredicate<JavaClass> bitcoind = describe("the client of bitcoind",
+                type -> BITCOIND_CLIENT.contains(type.getBaseComponentType().getName().replaceFirst("\\$.*", "")));
+        return classes().that(trusted).should().onlyDependOnClassesThat(trusted.or(bitcoind).or(resideInAnyPackage(
+                "java..", "javax.net.ssl..", "lnhub.protocol..", "io.grpc..", "com.google.protobuf", "org.slf4j..",
+                "com.fasterxml.jackson..")));
     }
 
     /** Neither files, sockets and databases nor threads: what must wait or be shared is the caller's. */

@@ -19,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Dependencies point one way, and protocol and routing are pure. */
 @Tag("ci")
 class ArchitectureTest {
+    private static final List<String> SIGNER = List.of("hub-node/src/main/java/lnhub/node/signer/",
+            "protocol/src/main/java/lnhub/protocol/signer/rules/");
     private static JavaClasses classes;
 
     @TempDir
@@ -69,6 +71,29 @@ class ArchitectureTest {
     void theNodeDoesNotUseTheSandbox() {
         Architecture.sandbox().check(classes);
         assertFound(Architecture.sandbox(), "node", "lnhub.node.sandbox.chain.RegtestChain chain;");
+    }
+
+    @Test
+    void theSignerUsesOnlyWhatAnAuditorReads() {
+        Architecture.signer().check(classes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"akka.actor.ActorRef", "com.esotericsoftware.kryo.Kryo", "lnhub.ops.api.ApiServer",
+        "com.zaxxer.hikari.HikariDataSource", "lnhub.persistence.journal.JournalConfig", "lnhub.node.HubNode",
+        "lnhub.actors.signer.RemoteSigner", "lnhub.node.signer.client.SignerClient"})
+    void aSignerThatUsesMoreIsFound(String type) {
+        assertFound(Architecture.signer(), "node.signer", type + " more;");
+    }
+
+    @Test
+    void theSignersOwnCodeHasFewerThanSixThousandLines() {
+        for (String part : SIGNER) {
+            assertThat(Repository.SOURCES).anyMatch(source -> source.path().startsWith(part));
+        }
+        assertThat(Repository.SOURCES.stream().filter(source -> SIGNER.stream().anyMatch(source.path()::startsWith))
+                .filter(source -> !source.folder().endsWith("/signer/client"))
+                .mapToLong(source -> source.text().lines().count()).sum()).isLessThan(6_000);
     }
 
     @Test

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import lnhub.node.signer.store.Lease;
+import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.signer.rules.Row;
+import lnhub.protocol.units.ChannelRef;
 
 /** Gathers the rows of all decisions that are made while the previous commit is written. */
 final class GroupCommit {
@@ -44,9 +46,12 @@ final class GroupCommit {
         return Optional.of(writing);
     }
 
-    /** With the last batch, which may be committed by now. */
-    synchronized List<Row> uncommitted() {
-        return Stream.concat(writing.rows.stream(), staged.stream()).toList();
+    /** Those that the database may lack. The last batch may be committed by now. */
+    synchronized List<RevokedHtlc> revokedHtlcs(ChannelRef channel, long number) {
+        return Stream.concat(writing.rows.stream(), staged.stream())
+                .flatMap(row -> row instanceof Row.RevokedHtlcs(ChannelRef ref, List<RevokedHtlc> htlcs)
+                        && ref.equals(channel) ? htlcs.stream() : Stream.empty())
+                .filter(htlc -> htlc.isIn(number)).toList();
     }
 
     synchronized void end() {

@@ -26,6 +26,7 @@ final class HubStream extends ServerCall.Listener<Frame> {
     private int openBytes;
     private boolean reading;
     private boolean closed;
+    private boolean ended;
 
     HubStream(ServerCall<Frame, Frame> stream, ActiveSigner signer, Runnable onEnd) {
         this.stream = stream;
@@ -46,11 +47,10 @@ final class HubStream extends ServerCall.Listener<Frame> {
         }
         CompletableFuture.completedFuture(frame.body()).thenCompose(this::answer).thenApply(Wire.REPLY::encode)
                 .whenComplete((reply, failure) -> {
-                    if (failure == null) {
-                        reply(new Frame(id, reply), bytes);
-                    } else {
+                    if (failure != null) {
                         close(Status.UNAVAILABLE.withDescription(failure.getCause().getMessage()));
                     }
+                    finish(new Frame(id, reply), bytes);
                 });
         readNext();
     }
@@ -71,12 +71,20 @@ final class HubStream extends ServerCall.Listener<Frame> {
         };
     }
 
-    private synchronized void reply(Frame reply, int callBytes) {
+    private synchronized void finish(Frame reply, int callBytes) {
         openCalls--;
         openBytes -= callBytes;
         if (!closed) {
             stream.sendMessage(reply);
             readNext();
+        }
+        endIfIdle();
+    }
+
+    /** Not before its calls are done: else a hub could pile them up by opening one stream after the other. */
+    private void endIfIdle() {
+        if (ended && openCalls == 0) {
+            onEnd.run();
         }
     }
 
@@ -113,6 +121,7 @@ final class HubStream extends ServerCall.Listener<Frame> {
     @Override
     public synchronized void onCancel() {
         closed = true;
-        onEnd.run();
+        ended = true;
+        endIfIdle();
     }
 }

@@ -90,10 +90,11 @@ public final class SignerCore implements AutoCloseable {
             serve(store);
             store.release();
         } catch (SQLException e) {
-            String reason = "the database " + settings.database() + ": " + e.getMessage();
+            String reason = "it cannot write to the database " + settings.database() + ": " + e.getMessage();
             boolean wrong = WRONG_SETTINGS.matcher(String.valueOf(e.getSQLState())).matches();
-            if (!(wrong && started.completeExceptionally(new IllegalStateException(reason, e)))) {
-                pause(Level.WARN, "it waits for " + reason, null);
+            if (!wrong || !started.completeExceptionally(
+                    new IllegalStateException("the signer does not start: " + reason, e))) {
+                pause(Level.WARN, reason, null);
             }
         } catch (RuntimeException | Error e) {
             if (!started.completeExceptionally(e)) {

@@ -195,10 +195,7 @@ final class Term implements Decisions {
         /** Memory first: a row that leaves it meanwhile is in the database by then. */
         @Override
         public List<RevokedHtlc> revokedHtlcs(ChannelRef channel, long number) {
-            List<RevokedHtlc> staged = commits.uncommitted().stream()
-                    .flatMap(row -> row instanceof Row.RevokedHtlcs(ChannelRef ref, List<RevokedHtlc> htlcs)
-                            && ref.equals(channel) ? htlcs.stream() : Stream.empty())
-                    .filter(htlc -> htlc.isIn(number)).toList();
+            List<RevokedHtlc> staged = commits.revokedHtlcs(channel, number);
             try {
                 return Stream.concat(store.revokedHtlcs(channel, number).stream(), staged.stream()).distinct().toList();
             } catch (SQLException e) {

@@ -6,6 +6,7 @@ import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import lnhub.node.signer.codec.Codec;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PublicKey;
@@ -45,7 +46,8 @@ public final class Wire {
     /** On one line, for the operator. */
     public static String reason(Status status) {
         return Objects.requireNonNullElse(status.getDescription(), status.getCode().name()).lines().findFirst()
-                .orElse("") + (status.getCause() == null ? "" : ": " + status.getCause().getMessage());
+                .orElse("") + Stream.iterate(status.getCause(), Objects::nonNull, Throwable::getCause)
+                .reduce((_, deeper) -> deeper).map(root -> ": " + root).orElse("");
     }
 
     private static MethodDescriptor<Frame, Frame> method(String name, MethodDescriptor.MethodType type) {
