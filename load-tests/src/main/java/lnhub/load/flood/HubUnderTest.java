@@ -133,7 +133,8 @@ public final class HubUnderTest implements AutoCloseable {
             processes = List.of(process.await());
             reached = processes.getFirst().lightning();
         } else {
-            LocalCluster.Settings each = new LocalCluster.Settings(hub, "", settings.jvm(), settings.wired(), program);
+            LocalCluster.Settings each = new LocalCluster.Settings(hub, "", settings.jvm(), settings.wired(), program,
+                    Optional.empty());
             LocalCluster started = own(LocalCluster.start(Hub.class, settings.processes(), folder, each,
                     Optional.empty()));
             cluster = Optional.of(started);

@@ -96,9 +96,14 @@ public final class HubProcess implements AutoCloseable {
 
     /** The same with another build. */
     public static List<String> command(Class<?> main, Path config, List<String> options, Program program) {
+        return command(main, List.of("start", "--config", config.toString()), options, program);
+    }
+
+    /** The same with any arguments of {@code hub}. */
+    public static List<String> command(Class<?> main, List<String> arguments, List<String> options, Program program) {
         if (program.launcher().isPresent()) {
-            return List.of("env", "HUB_JAVA_OPTS=" + String.join(" ", options),
-                    program.launcher().get().toAbsolutePath().toString(), "start", "--config", config.toString());
+            return Stream.concat(Stream.of("env", "HUB_JAVA_OPTS=" + String.join(" ", options),
+                    program.launcher().get().toAbsolutePath().toString()), arguments.stream()).toList();
         }
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()));
@@ -111,7 +116,8 @@ public final class HubProcess implements AutoCloseable {
                 "-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + archive, "-Xlog:disable",
                 "-Dhub.class-archive=" + archive)));
         command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-cp",
-                program.classPath(), main.getName(), "start", "--config", config.toString()));
+                program.classPath(), main.getName()));
+        command.addAll(arguments);
         return command;
     }
 
@@ -152,10 +158,7 @@ public final class HubProcess implements AutoCloseable {
     /** Waits until it has written where it listens. */
     public NodeFile await() throws IOException, InterruptedException {
         Optional<NodeFile> file = new Await(START_SECONDS).value("the hub's process to start", () -> {
-            if (!process.isAlive()) {
-                throw new IOException("the hub's process ended with status " + process.exitValue()
-                        + "; the end of its log:\n" + endOfLog());
-            }
+            requireAlive("the hub's");
             return NodeFile.read(folder);
         });
         if (file.isEmpty()) {
@@ -163,6 +166,13 @@ public final class HubProcess implements AutoCloseable {
                     + " s; the end of its log:\n" + endOfLog());
         }
         return file.get();
+    }
+
+    void requireAlive(String whose) throws IOException {
+        if (!process.isAlive()) {
+            throw new IOException(whose + " process ended with status " + process.exitValue()
+                    + "; the end of its log:\n" + endOfLog());
+        }
     }
 
     private String endOfLog() throws IOException {

@@ -30,6 +30,7 @@ public final class LocalCluster implements AutoCloseable {
     private final LoadBalancer pages = new LoadBalancer();
     private final List<Process> processes = new CopyOnWriteArrayList<>();
     private Optional<LocalPostgres> postgres = Optional.empty();
+    private Optional<SignerProcesses> signer = Optional.empty();
     private Database database;
     private volatile boolean startedAgain;
 
@@ -60,9 +61,10 @@ public final class LocalCluster implements AutoCloseable {
      * @param options of the JVM
      * @param wired   whether a process can be cut off from the others; only on Linux
      * @param program what the first one runs
+     * @param signer  its database is on the cluster's own PostgreSQL; H2 if there is none
      */
-    public record Settings(String hub, String others, List<String> options, boolean wired,
-            HubProcess.Program program) {
+    public record Settings(String hub, String others, List<String> options, boolean wired, HubProcess.Program program,
+            Optional<SignerProcesses.Settings> signer) {
         /** All share one machine: a process that waits for its turn is not to be taken for dead. */
         public static final String PATIENT = "akka.cluster.failure-detector.acceptable-heartbeat-pause = 8 s";
 
@@ -71,7 +73,11 @@ public final class LocalCluster implements AutoCloseable {
         }
 
         public Settings(String hub, String others, List<String> options) {
-            this(hub, others, options, false, HubProcess.Program.own());
+            this(hub, others, options, false, HubProcess.Program.own(), Optional.empty());
+        }
+
+        public Settings with(Optional<SignerProcesses.Settings> wanted) {
+            return new Settings(hub, others, options, wired, program, wanted);
         }
     }
 
@@ -97,6 +103,7 @@ public final class LocalCluster implements AutoCloseable {
                 cluster.postgres = Optional.of(new LocalPostgres(folder));
             }
             cluster.database = database.orElseGet(() -> cluster.postgres.orElseThrow().database());
+            cluster.startSigner();
             cluster.add();
             cluster.start(0);
             cluster.await(0);
@@ -113,6 +120,14 @@ public final class LocalCluster implements AutoCloseable {
         } catch (IOException | InterruptedException | RuntimeException failed) {
             cluster.close();
             throw failed;
+        }
+    }
+
+    private void startSigner() throws IOException, InterruptedException {
+        if (settings.signer().isPresent()) {
+            signer = Optional.of(SignerProcesses.start(main, folder, settings.signer().get(),
+                    postgres.isPresent() ? Optional.of(postgres.get().create("signer")) : Optional.empty()));
+            signer.get().await();
         }
     }
 
@@ -145,11 +160,16 @@ public final class LocalCluster implements AutoCloseable {
         return postgres;
     }
 
+    public Optional<SignerProcesses> signer() {
+        return signer;
+    }
+
     private void add() throws IOException {
         Process process = new Process(folder.resolve("hub-" + (processes.size() + 1)),
                 settings.wired() ? Optional.of(new Wire(processes.size())) : Optional.empty());
+        String signing = signer.isPresent() ? signer.get().equip(process.folder) : "";
         Path file = HubProcess.configure("hub", process.folder, "cluster.enabled = true\n" + journal() + "\n"
-                + settings.hub() + "\n" + process.wire.map(Wire::settings).orElse(""));
+                + signing + "\n" + settings.hub() + "\n" + process.wire.map(Wire::settings).orElse(""));
         Files.writeString(file, settings.others() + "\n" + process.wire.map(Wire::others).orElse("") + "\n",
                 StandardOpenOption.APPEND);
         process.program = processes.isEmpty() ? settings.program() : processes.getFirst().program;
@@ -171,9 +191,11 @@ public final class LocalCluster implements AutoCloseable {
     /** Starts one more process. */
     public void grow() throws IOException {
         add();
-        // The folder may be that of a process which was taken away.
-        Files.copy(processes.getFirst().folder.resolve("seed.txt"), processes.getLast().folder.resolve("seed.txt"),
-                StandardCopyOption.REPLACE_EXISTING);
+        if (signer.isEmpty()) {
+            // The folder may be that of a process which was taken away.
+            Files.copy(processes.getFirst().folder.resolve("seed.txt"), processes.getLast().folder.resolve("seed.txt"),
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
         start(processes.size() - 1);
     }
 
@@ -360,6 +382,7 @@ public final class LocalCluster implements AutoCloseable {
         processes.stream().filter(process -> process.running != null).parallel()
                 .forEach(process -> process.running.close());
         processes.forEach(process -> process.wire.ifPresent(Wire::close));
+        signer.ifPresent(SignerProcesses::close);
         postgres.ifPresent(LocalPostgres::close);
     }
 }

@@ -79,11 +79,21 @@ public final class LocalPostgres implements AutoCloseable {
 
     /** Where it is, and where it will be. */
     public LocalCluster.Database database() {
-        return new LocalCluster.Database(url(address.address().getPort()), USER, USER);
+        return new LocalCluster.Database(url(address.address().getPort(), USER), USER, USER);
     }
 
-    private static String url(int port) {
-        return "jdbc:postgresql://127.0.0.1:" + port + "/postgres";
+    /** Makes another database on the same server. */
+    public LocalCluster.Database create(String name) throws IOException {
+        try (Connection connection = connect(server.port); Statement statement = connection.createStatement()) {
+            statement.execute("CREATE DATABASE " + statement.enquoteIdentifier(name, false));
+        } catch (SQLException refused) {
+            throw new IOException("the database " + name + " cannot be made", refused);
+        }
+        return new LocalCluster.Database(url(address.address().getPort(), name), USER, USER);
+    }
+
+    private static String url(int port, String database) {
+        return "jdbc:postgresql://127.0.0.1:" + port + "/" + database;
     }
 
     /** Of the process whose children serve the connections. */
@@ -167,7 +177,7 @@ public final class LocalPostgres implements AutoCloseable {
     }
 
     private static Connection connect(int port) throws SQLException {
-        return DriverManager.getConnection(url(port), USER, USER);
+        return DriverManager.getConnection(url(port, USER), USER, USER);
     }
 
     private static boolean answers(int port) {

@@ -95,6 +95,11 @@ public final class SignerClient implements RemoteSigner, AutoCloseable {
         return status;
     }
 
+    /** Of the signer that answers now. */
+    public synchronized Optional<InetSocketAddress> address() {
+        return Optional.ofNullable(active).map(connection -> connection.address);
+    }
+
     /** Why waiting will not help: the signer has another node id, network or version, or the certificates differ. */
     public Optional<String> mismatch() {
         return mismatch;
