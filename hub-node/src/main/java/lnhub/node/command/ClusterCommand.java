@@ -90,7 +90,7 @@ final class ClusterCommand implements Callable<Integer> {
 
     private DemoOptions options() {
         try {
-            return new DemoOptions(flood.payments(), flood.inFlight(), 1_000, 1, json, false);
+            return new DemoOptions(flood.payments(), flood.inFlight(), 1_000, 1, json, false, false);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage());
         }

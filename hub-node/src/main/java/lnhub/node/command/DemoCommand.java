@@ -35,6 +35,10 @@ final class DemoCommand implements Callable<Integer> {
     @Option(names = "--bitcoind", description = "on a real bitcoind that the demonstration starts itself, instead of"
             + " the embedded chain; ops/bin/install-bitcoind gets one")
     private boolean bitcoind;
+    @Option(names = "--signer", description = "keep the hub's seed in a validating signer, which then refuses a"
+            + " withdrawal above its budget")
+    private boolean signer;
+
     @Option(names = "--stay", description = "leave the nodes up until SIGTERM")
     private boolean stay;
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "show this help")
@@ -54,7 +58,7 @@ final class DemoCommand implements Callable<Integer> {
 
     private DemoOptions options() {
         try {
-            return new DemoOptions(flood.payments(), flood.inFlight(), amountSat, seed, json, stay);
+            return new DemoOptions(flood.payments(), flood.inFlight(), amountSat, seed, json, stay, signer);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage());
         }

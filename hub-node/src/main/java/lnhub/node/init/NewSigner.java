@@ -21,7 +21,7 @@ public record NewSigner(SignerFolder folder, SignerProcessConfig.First settings)
     }
 
     /** @return the file of settings, if it was there and has stayed */
-    List<Path> write(SeedFile stored, NodeSeed seed, List<Path> hubFolders)
+    public List<Path> write(SeedFile stored, NodeSeed seed, List<Path> hubFolders)
             throws IOException, GeneralSecurityException {
         boolean kept = !folder.writeSettings(settings);
         try (DataFolder _ = DataFolder.open(folder.path())) {

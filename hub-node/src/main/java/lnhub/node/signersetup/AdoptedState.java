@@ -28,7 +28,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 
 /** Turns a stopped node's channels into the signer's rows, and writes them into the signer's database. */
-record AdoptedState(SignerProcessConfig config, NodeKeys keys) {
+public record AdoptedState(SignerProcessConfig config, NodeKeys keys) {
 
     private static final int ROWS_PER_COMMIT = 256;
     private static final Duration LEASE_POLL = Duration.ofMillis(200);
@@ -38,25 +38,45 @@ record AdoptedState(SignerProcessConfig config, NodeKeys keys) {
         StoppedNode.Channels channels = node.channels();
         List<Live> adopted = channels.live().stream().filter(channel -> !channel.isLost()).toList();
         Row.Tip tip = AdoptionTip.of(adopted, bitcoind, config.buriedDepth());
-        SignerState state = state(channels, node.walletIndexes(keys));
-        try (SignerStore store = new SignerStore(config.database(), keys.nodeKey().publicKey(), config.networkName(),
-                new Lease(System::nanoTime))) {
+        SignerState state = state(channels);
+        state.apply(List.of(node.walletIndexes(keys)));
+        try (SignerStore store = open()) {
             requireFresh(store.peek(), state);
             acquire(store);
             requireFresh(store.load(), state);
             for (Live channel : adopted) {
                 node.revokedHtlcs(channel, store::commit);
             }
-            for (List<Row> rows : state.rows().stream().gather(Gatherers.windowFixed(ROWS_PER_COMMIT)).toList()) {
-                store.commit(rows);
-            }
+            commit(store, state);
             store.commit(List.of(tip));
             store.release();
         }
         return channels.live().size();
     }
 
-    private SignerState state(StoppedNode.Channels channels, Row.WalletIndexes wallet) throws IOException {
+    /** For load tests, which make channels past the hub: these are buried, and have no revoked commitment. */
+    public void addUnused(List<? extends Live> channels) throws IOException, SQLException, InterruptedException {
+        SignerState state = state(new StoppedNode.Channels(List.copyOf(channels), List.of()));
+        try (SignerStore store = open()) {
+            acquire(store);
+            store.load();
+            commit(store, state);
+            store.release();
+        }
+    }
+
+    private SignerStore open() throws SQLException {
+        return new SignerStore(config.database(), keys.nodeKey().publicKey(), config.networkName(),
+                new Lease(System::nanoTime));
+    }
+
+    private static void commit(SignerStore store, SignerState state) throws SQLException {
+        for (List<Row> rows : state.rows().stream().gather(Gatherers.windowFixed(ROWS_PER_COMMIT)).toList()) {
+            store.commit(rows);
+        }
+    }
+
+    private SignerState state(StoppedNode.Channels channels) throws IOException {
         SignerState state = new SignerState();
         state.apply(channels.ended().stream().map(Row.Forgotten::new).toList());
         Outcome outcome = new Rules(state, new Context(config.policy(), keys)).adopt(channels.live());
@@ -64,7 +84,6 @@ record AdoptedState(SignerProcessConfig config, NodeKeys keys) {
             throw new IOException(outcome.refusal().get().text());
         }
         state.apply(outcome.rows());
-        state.apply(List.of(wallet));
         return state;
     }
 

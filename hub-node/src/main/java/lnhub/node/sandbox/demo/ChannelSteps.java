@@ -80,10 +80,13 @@ final class ChannelSteps {
         story.tell(node.alias() + "'s address is " + address + ", mined " + blocks + " for it");
     }
 
-    private void mine(int blocks) throws IOException {
+    private void mine(int blocks) throws IOException, InterruptedException {
         DemoChain.Mined mined = chain.mine(blocks, NOBODY);
         feesSat += mined.feesSat();
         story.tell("mined " + blocks + " blocks, the chain is " + mined.height() + " high");
+        if (network.signer().isPresent()) {
+            network.signer().get().awaitTip(mined.height());
+        }
     }
 
     void connect() throws IOException, InterruptedException {
@@ -212,6 +215,12 @@ final class ChannelSteps {
         return pending.getWaitingCloseChannelsCount() == 0 && pending.getPendingForceClosingChannelsCount() == 0
                 && node.client().lightning().listChannels(ListChannelsRequest.getDefaultInstance())
                         .getChannelsCount() == 0;
+    }
+
+    /** Confirms what is in the mempool. */
+    void bury() throws IOException, InterruptedException {
+        mine(BURIED_BLOCKS);
+        await.holds("the wallets to see the blocks", () -> prove().isEmpty());
     }
 
     /** Conservation on the chain, as it is now. */

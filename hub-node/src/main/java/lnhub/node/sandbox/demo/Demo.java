@@ -54,11 +54,14 @@ public final class Demo {
         Story story = new Story(out, Story.onTerminal());
         story.say("A private chain and four nodes: alice, the hub in the middle" + cluster.map(wanted ->
                 ", on " + wanted.processes() + " processes and PostgreSQL,").orElse(",") + " bob and carol.");
+        if (options.signer()) {
+            story.say("The hub has no seed: a validating signer in another process has it.");
+        }
         explainH2(story);
         logWithoutStackTraces();
         boolean held = false;
         try (DemoChain chain = chains.start(folder);
-                DemoNetwork network = DemoNetwork.start(nodes, chain, main, folder, cluster, story::tell)) {
+                DemoNetwork network = DemoNetwork.start(nodes, chain, main, folder, cluster, options, story::tell)) {
             // Also when the user ends it with Ctrl-C: no node must be left behind.
             Runtime.getRuntime().addShutdownHook(new Thread(() -> signalled(network), "close-demo"));
             if (options.stay() && !options.json()) {
@@ -145,6 +148,8 @@ public final class Demo {
                         + NodeFile.text(node.grpc()) + " FOLDER " + node.folder());
             }
             story.say("   chain " + chain.rpcUrl() + " cookie " + chain.cookieFile());
+            network.signer().ifPresent(signer -> story.say("   hub signer status --config "
+                    + signer.folder(0).settings()));
             story.say("The hub in a browser: " + network.page());
         }
     }

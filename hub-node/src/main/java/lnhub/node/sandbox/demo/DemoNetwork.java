@@ -18,6 +18,7 @@ import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.processes.Await;
 import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.node.sandbox.processes.LocalCluster;
+import lnhub.node.sandbox.processes.SignerProcesses;
 import lnhub.ops.command.PageLink;
 
 /** The four nodes: alice, bob and carol in this process, the hub in its own, or in several. */
@@ -34,6 +35,7 @@ final class DemoNetwork implements AutoCloseable {
     private AutoCloseable hub;
     private InetSocketAddress page;
     private Optional<Supervisor> supervisor = Optional.empty();
+    private Optional<SignerProcesses> signer = Optional.empty();
     private BooleanSupplier lostProcess = () -> false;
     private boolean closed;
 
@@ -56,7 +58,8 @@ final class DemoNetwork implements AutoCloseable {
      * @param story     told when one of them has ended
      */
     static DemoNetwork start(RunningNode.Starter starter, DemoChain chain, Class<?> main, Path folder,
-            Optional<DemoCluster> processes, Consumer<String> story) throws IOException, InterruptedException {
+            Optional<DemoCluster> processes, DemoOptions options, Consumer<String> story)
+            throws IOException, InterruptedException {
         DemoNetwork network = new DemoNetwork(story);
         try {
             List<CompletableFuture<? extends RunningNode>> starting = new ArrayList<>();
@@ -64,12 +67,14 @@ final class DemoNetwork implements AutoCloseable {
                 Path file = HubProcess.configure(alias, folder.resolve(alias), chain.settings());
                 starting.add(starter.start(NodeConfig.read(file), new CompletableFuture<>()).toCompletableFuture());
             }
+            Optional<SignerProcesses.Settings> signing = Optional.of(new SignerProcesses.Settings(chain.rpcUrl(),
+                    chain.cookieFile(), options.signerSettings(), HUB_OPTIONS)).filter(_ -> options.signer());
             if (processes.isPresent()) {
                 network.addHere("alice", starting.get(0));
-                network.addCluster(processes.get(), chain, main, folder);
+                network.addCluster(processes.get(), chain, main, folder, signing);
             } else {
                 // Before alice is waited for, so that they start at the same time.
-                HubProcess process = network.startHub(chain, main, folder.resolve("hub"));
+                HubProcess process = network.startHub(chain, main, folder, signing);
                 network.addHere("alice", starting.get(0));
                 network.addHub(process);
             }
@@ -82,8 +87,15 @@ final class DemoNetwork implements AutoCloseable {
         }
     }
 
-    private HubProcess startHub(DemoChain chain, Class<?> main, Path folder) throws IOException {
-        Path config = HubProcess.configure("hub", folder, chain.settings());
+    private HubProcess startHub(DemoChain chain, Class<?> main, Path root, Optional<SignerProcesses.Settings> signing)
+            throws IOException, InterruptedException {
+        Path folder = root.resolve("hub");
+        String settings = chain.settings();
+        if (signing.isPresent()) {
+            signer = Optional.of(SignerProcesses.start(main, root, signing.get(), Optional.empty()));
+            settings += "\n" + signer.get().equip(folder);
+        }
+        Path config = HubProcess.configure("hub", folder, settings);
         HubProcess process = HubProcess.start(main, config, folder, HUB_OPTIONS);
         hub = process;
         return process;
@@ -99,12 +111,13 @@ final class DemoNetwork implements AutoCloseable {
         process.onExit().thenRun(only.client()::close);
     }
 
-    private void addCluster(DemoCluster wanted, DemoChain chain, Class<?> main, Path folder)
-            throws IOException, InterruptedException {
+    private void addCluster(DemoCluster wanted, DemoChain chain, Class<?> main, Path folder,
+            Optional<SignerProcesses.Settings> signing) throws IOException, InterruptedException {
         LocalCluster cluster = LocalCluster.start(main, wanted.processes(), folder,
-                new LocalCluster.Settings(chain.settings(), LocalCluster.Settings.PATIENT, HUB_OPTIONS),
+                new LocalCluster.Settings(chain.settings(), LocalCluster.Settings.PATIENT, HUB_OPTIONS).with(signing),
                 wanted.database());
         hub = cluster;
+        signer = cluster.signer();
         lostProcess = cluster::hasLostProcess;
         page = cluster.page();
         for (NodeFile file : cluster.running()) {
@@ -114,6 +127,10 @@ final class DemoNetwork implements AutoCloseable {
         nodes.add(DemoNode.retrying("hub", hubProcesses.getFirst().nodeId(), cluster.address(), cluster.api(),
                 cluster.folder(0)));
         supervisor = Optional.of(new Supervisor(cluster, story));
+    }
+
+    Optional<SignerProcesses> signer() {
+        return signer;
     }
 
     boolean isCluster() {
@@ -205,6 +222,8 @@ final class DemoNetwork implements AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (Exception e) {
             System.err.println("the hub did not stop in order: " + e);
+        } finally {
+            signer.ifPresent(SignerProcesses::close);
         }
     }
 }

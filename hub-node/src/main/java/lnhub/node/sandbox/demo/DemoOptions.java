@@ -1,5 +1,8 @@
 package lnhub.node.sandbox.demo;
 
+import lnhub.node.config.Networks;
+import lnhub.protocol.signer.rules.SignerPolicy;
+
 /**
  * What the demonstration is asked to do.
  *
@@ -9,8 +12,10 @@ package lnhub.node.sandbox.demo;
  * @param seed decides which payments are made to fail
  * @param json prints the figures as JSON in the last line
  * @param stay leaves the nodes up until SIGTERM
+ * @param signer whether the hub has a validating signer in place of a seed
  */
-public record DemoOptions(int payments, int inFlight, long amountSat, long seed, boolean json, boolean stay) {
+public record DemoOptions(int payments, int inFlight, long amountSat, long seed, boolean json, boolean stay,
+        boolean signer) {
     private static final int MAX_PAYMENTS = 10_000_000;
     private static final int MAX_IN_FLIGHT = 10_000;
     private static final long MAX_AMOUNT_SAT = 100_000;
@@ -48,6 +53,14 @@ public record DemoOptions(int payments, int inFlight, long amountSat, long seed,
     /** All channels between alice and the hub together: what both spokes can need. */
     long aliceSat() {
         return spokeSat() * 5 / 2;
+    }
+
+    /** The signer's defaults, unless the flood needs more in flight. */
+    String signerSettings() {
+        // A forward counts until its incoming HTLC is settled too, and by then its payer has sent the next.
+        long neededSat = 2L * inFlight * amountSat + spokeSat();
+        return neededSat > SignerPolicy.defaults(Networks.REGTEST.chainHash()).maxInFlightSat()
+                ? "max-in-flight-sat = " + neededSat : "";
     }
 
     private static int ceilDiv(int a, int b) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
@@ -60,9 +61,20 @@ final class DemoSteps {
         onChain.awaitActive();
         wrong.addAll(onChain.prove());
         wrong.addAll(onChain.close(ends));
+        Optional<Withdrawals.Result> signer = withdraw();
         wrong.addAll(onChain.prove());
         checkBooks();
-        return report(measured, history);
+        return report(measured, history, signer);
+    }
+
+    private Optional<Withdrawals.Result> withdraw() throws IOException, InterruptedException {
+        if (network.signer().isEmpty()) {
+            return Optional.empty();
+        }
+        Withdrawals.Result result = new Withdrawals(story, network, network.signer().get(), await).tell();
+        wrong.addAll(result.wrong());
+        onChain.bury();
+        return Optional.of(result);
     }
 
     private void checkBooks() {
@@ -202,7 +214,8 @@ final class DemoSteps {
         }
     }
 
-    private Report report(Measured measured, List<Conservation.Forward> history) {
+    private Report report(Measured measured, List<Conservation.Forward> history,
+            Optional<Withdrawals.Result> signer) {
         List<FloodOutcome> flood = measured.outcomes();
         int settled = (int) flood.stream().filter(FloodOutcome::settled).count();
         int failed = flood.size() - settled;
@@ -213,6 +226,6 @@ final class DemoSteps {
                 flood.stream().mapToLong(FloodOutcome::feeMsat).sum(),
                 history.stream().mapToLong(Conservation.Forward::feeMsat).sum(), measured.elapsedMs(),
                 Report.percentileMs(flood, 0.5), Report.percentileMs(flood, 0.99), measured.hubCpuMs(),
-                measured.memory(), List.copyOf(wrong));
+                measured.memory(), signer, List.copyOf(wrong));
     }
 }

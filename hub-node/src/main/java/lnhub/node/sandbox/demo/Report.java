@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import lnhub.ops.hubrpc.StatsResponse;
 
 /**
@@ -17,7 +18,7 @@ import lnhub.ops.hubrpc.StatsResponse;
  */
 record Report(int settled, int failed, int failedAsExpected, int unexpected, int forwards, long feesEarnedMsat,
         long totalFeesEarnedMsat, long elapsedMs, double p50Ms, double p99Ms, long hubCpuMs, Memory memory,
-        List<String> wrong) {
+        Optional<Withdrawals.Result> signer, List<String> wrong) {
 
     /** What was alive on the hub's heap after a tenth of the flood and at its end, and what it took in all. */
     record Memory(long heapFirstTenthBytes, long heapLastTenthBytes, long rssBytes) {
@@ -62,6 +63,7 @@ record Report(int settled, int failed, int failedAsExpected, int unexpected, int
                 .put("hubCpuMsPerForward", rounded(hubCpuMsPerForward()))
                 .put("hubHeapFirstTenthBytes", memory.heapFirstTenthBytes())
                 .put("hubHeapLastTenthBytes", memory.heapLastTenthBytes()).put("hubRssBytes", memory.rssBytes());
+        signer.ifPresent(result -> json.putPOJO("signer", result));
         try {
             return new ObjectMapper().writeValueAsString(json);
         } catch (JsonProcessingException e) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import lnhub.node.NodeFile;
 
 /** A hub in a process of its own, run as {@code hub start --config FILE} runs it: its CPU and memory are its own. */

@@ -1,5 +1,35 @@
 package lnhub.node.sandbox.processes;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import lnhub.node.NodeFile;
+import lnhub.node.config.SignerProcessConfig;
+import lnhub.node.init.NewSigner;
+import lnhub.node.seed.Passphrase;
+import lnhub.node.seed.SeedFile;
+import lnhub.node.signer.client.SignerClient;
+import lnhub.node.signer.wire.TlsFiles;
+import lnhub.node.signersetup.AdoptedState;
+import lnhub.node.signersetup.SignerFolder;
+import lnhub.protocol.channel.Live;
+import lnhub.protocol.crypto.NodeSeed;
+import lnhub.protocol.signer.NodeKeys;
+import lnhub.protocol.signer.SignerStatus;
+
 /** A validating signer with a new seed, and its standbys, each run as {@code hub signer start} runs it. */
 public final class SignerProcesses implements AutoCloseable {
     private static final String NETWORK = "regtest";
@@ -121,9 +151,25 @@ public final class SignerProcesses implements AutoCloseable {
         return client().status();
     }
 
-    /** The index of the one that answers. */
-    public Optional<Integer> active() {
-        return client().address().map(addresses::indexOf);
+    /** The one that answers. */
+    public Optional<HubProcess> active() {
+        return client().address().map(addresses::indexOf).map(running::get);
+    }
+
+    public HubProcess awaitActive() throws IOException, InterruptedException {
+        return new Await(START_SECONDS).value("a signer to answer", this::active)
+                .orElseThrow(() -> new IOException("no signer has answered for " + START_SECONDS + " s"));
+    }
+
+    /** Whether each has started, to be active or to stand by. */
+    public boolean areAllListening() {
+        return addresses.stream().allMatch(address -> {
+            try (Socket _ = new Socket(address.getAddress(), address.getPort())) {
+                return true;
+            } catch (IOException notYet) {
+                return false;
+            }
+        });
     }
 
     private synchronized SignerClient client() {
@@ -143,6 +189,15 @@ public final class SignerProcesses implements AutoCloseable {
             }
         }
         return ended;
+    }
+
+    /** Stops it, gives it channels that are buried and have never been used, and starts it again. */
+    public void adopt(List<? extends Live> channels) throws IOException, SQLException, InterruptedException {
+        running.parallelStream().forEach(HubProcess::close);
+        new AdoptedState(SignerProcessConfig.read(folders.getFirst().settings()),
+                new NodeKeys(seed, Optional.empty(), false)).addUnused(channels);
+        supervise();
+        await("to have the channels", status -> status.accounts().channels() >= channels.size());
     }
 
     /** In the order of their folders. */

@@ -103,7 +103,7 @@ class DemoStepsTest {
                                 NodeClient.of(server.address(), data))
                         : DemoNode.retrying(alias, id, lightning, server.address(), data));
             }
-            DemoOptions options = new DemoOptions(payments, 30, 1_000, 3, true, false);
+            DemoOptions options = new DemoOptions(payments, 30, 1_000, 3, true, false, false);
             Story story = new Story(new PrintWriter(told, true), false);
             DemoNetwork network = DemoNetwork.of(nodes, () -> simulated.lostProcess);
             return new DemoSteps(story, network, simulated, options, new Await(fault.isDeath() ? 60 : 1)).tell();

@@ -17,7 +17,7 @@ import lnhub.ops.lnrpc.PaymentFailureReason;
 import org.junit.jupiter.api.Test;
 
 class FloodTest {
-    private static final DemoOptions OPTIONS = new DemoOptions(4_000, 50, 1_000, 7, false, false);
+    private static final DemoOptions OPTIONS = new DemoOptions(4_000, 50, 1_000, 7, false, false, false);
 
     private static List<FloodOrder> plan(long seed) {
         return FloodOrder.plan(OPTIONS, 4_000_000_000L, RandomGeneratorFactory.of("L64X128MixRandom").create(seed));
@@ -113,7 +113,7 @@ class FloodTest {
     @Test
     void channelsAreEnoughForWhatIsInFlight() {
         assertThat(OPTIONS.aliceChannels()).isEqualTo(1);
-        DemoOptions large = new DemoOptions(1, 1_000, 1_000, 1, false, false);
+        DemoOptions large = new DemoOptions(1, 1_000, 1_000, 1, false, false, false);
         assertThat(large.aliceChannels()).isEqualTo(3);
         assertThat(large.spokeChannels()).isEqualTo(2);
         assertThat(large.spokeSat()).isEqualTo(8_000_000);
