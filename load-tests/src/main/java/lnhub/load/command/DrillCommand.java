@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import lnhub.load.drill.Action;
 import lnhub.load.drill.Drill;
@@ -36,8 +37,9 @@ public final class DrillCommand implements Callable<Integer> {
             description = "how long, like 300s, 5m or 1h; the actions share it evenly (default: ${DEFAULT-VALUE})")
     private int seconds;
     @Option(names = "--actions", split = ",", paramLabel = "ACTION", converter = Actions.class,
-            description = "what happens, in this order: ${COMPLETION-CANDIDATES} (default: each but none, once)")
-    private List<Action> actions = Action.usual();
+            description = "what happens, in this order: ${COMPLETION-CANDIDATES} (default: each but none, once;"
+                    + " those of the signer with --signer)")
+    private List<Action> actions;
     @Option(names = "--from", paramLabel = "COMMIT", description = "start on the build of this commit, which the action"
             + " upgrade replaces by this one (default: start on this one, and upgrade to a release made for the drill)")
     private String from;
@@ -45,6 +47,9 @@ public final class DrillCommand implements Callable<Integer> {
     private boolean dialable;
     @Option(names = "--seed", paramLabel = "N", description = "chooses the victims; the report has it")
     private Long seed;
+    @Option(names = "--signer", description = "give the hub a validating signer with a standby")
+    private boolean signer;
+
     @Option(names = "--json", description = "print the report as JSON in the last line")
     private boolean json;
 
@@ -78,8 +83,11 @@ public final class DrillCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        if (actions == null) {
+            actions = Action.usual(signer);
+        }
         DrillSettings settings = terminal.settings(() -> new DrillSettings(nodes, idlePeers, rate, seconds, actions,
-                seed == null ? System.nanoTime() : seed).dialable(dialable));
+                seed == null ? System.nanoTime() : seed, Optional.empty(), dialable, signer));
         Drill drill = new Drill(from == null ? settings : startingFrom(settings), terminal::tell);
         return LastWords.of(Thread.currentThread()::interrupt, () -> {
             DrillReport report = drill.run();

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import lnhub.load.flood.FloodRun;
 import lnhub.load.flood.FloodSettings;
 import lnhub.load.flood.Scene;
@@ -30,6 +31,9 @@ public final class FloodCommand implements Callable<Integer> {
     private Path config;
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "one setting, which counts more than the file's")
     private List<String> single = List.of();
+    @Option(names = "--signer", description = "give the hub a validating signer, both on PostgreSQL")
+    private boolean signer;
+
     @Option(names = "--json", description = "print the figures as JSON in the last line")
     private boolean json;
     @Option(names = "--html", paramLabel = "FILE", description = "write the report as one page, with charts")
@@ -45,7 +49,8 @@ public final class FloodCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         FloodSettings settings = terminal.settings(() ->
-                FloodSettings.read(Optional.ofNullable(scene), Optional.ofNullable(config), single));
+                FloodSettings.read(Optional.ofNullable(scene), Optional.ofNullable(config),
+                        signer ? Stream.concat(FloodSettings.SIGNER.stream(), single.stream()).toList() : single));
         FloodRun run = new FloodRun(settings, terminal::tell);
         return LastWords.of(run::stop, () -> {
             FloodReport report = run.run();

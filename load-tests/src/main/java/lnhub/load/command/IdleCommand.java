@@ -28,6 +28,9 @@ public final class IdleCommand implements Callable<Integer> {
     @Option(names = "--books", description = "spread the forwards over a year and all channels, and time the books")
     private boolean books;
 
+    @Option(names = "--signer", description = "give the hub a validating signer, which is killed and started with it")
+    private boolean signer;
+
     @Option(names = "--json", description = "print the report as JSON in the last line")
     private boolean json;
 
@@ -40,7 +43,7 @@ public final class IdleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        IdleSettings settings = terminal.settings(() -> new IdleSettings(channels, busy, forwards, books));
+        IdleSettings settings = terminal.settings(() -> new IdleSettings(channels, busy, forwards, books, signer));
         IdleRun run = new IdleRun(settings, terminal::tell);
         return LastWords.of(Thread.currentThread()::interrupt, () -> {
             IdleReport report = run.run();

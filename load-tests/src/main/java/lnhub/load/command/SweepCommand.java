@@ -50,6 +50,9 @@ public final class SweepCommand implements Callable<Integer> {
     @Option(names = "--html", defaultValue = "sweep.html", paramLabel = "FILE",
             description = "where the page goes (default: ${DEFAULT-VALUE})")
     private Path html;
+    @Option(names = "--signer", description = "give each hub a validating signer; leaves out the flood on H2")
+    private boolean signer;
+
     @Option(names = "--json", description = "print each flood's report as a line of JSON")
     private boolean json;
 
@@ -98,7 +101,9 @@ public final class SweepCommand implements Callable<Integer> {
             throw terminal.wrong("--only chooses from the table, which --scene replaces: give one of them");
         }
         List<Sweep.Row> rows = (scenes.isEmpty() ? Sweep.table(payments).stream() : scenes.stream().map(Sweep.Row::of))
-                .filter(row -> only == null || row.group().equals(only)).map(row -> row.with(single)).toList();
+                .filter(row -> only == null || row.group().equals(only))
+                .filter(row -> !signer || !row.settings().contains("hub.journal=h2"))
+                .map(row -> row.with(signer ? FloodSettings.SIGNER : List.of()).with(single)).toList();
         if (rows.isEmpty()) {
             throw terminal.wrong("--only must be one of in flight, channels, amount, journal, is " + only);
         }

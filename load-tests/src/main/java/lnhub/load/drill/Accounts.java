@@ -39,7 +39,7 @@ record Accounts(List<SyntheticChannel> channels, Conservation conservation, Map<
         return new DrillReport(settings.seed(), settings.nodes(), payments.settled(), payments.unpaid(), acts,
                 Math.max(conservation.lostMsat(said), conservation.lostMsat(journal.balances())),
                 channels.stream().mapToLong(this::htlcs).sum(), Math.max(onChain.all(), journal.closed()),
-                flood.doubleForwards(), onChain.revoked(), faults);
+                flood.doubleForwards(), onChain.revoked(), faults, null);
     }
 
     private int htlcs(SyntheticChannel channel) {

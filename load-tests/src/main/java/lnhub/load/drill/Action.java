@@ -130,6 +130,31 @@ public enum Action {
             }
         }
     },
+    /** The active signer is gone at once, and its standby takes over. */
+    SIGNER_KILL {
+        @Override
+        void happen(Stage stage) throws IOException, InterruptedException {
+            HubProcess signer = stage.turnToSigner();
+            stage.note("the active signer is killed");
+            signer.kill();
+            stage.awaitForward();
+        }
+    },
+
+    /** The active signer does nothing until its standby has taken over, and wakes up beside it. */
+    SIGNER_FREEZE {
+        @Override
+        void happen(Stage stage) throws IOException, InterruptedException {
+            HubProcess signer = stage.turnToSigner();
+            stage.note("the active signer is frozen");
+            signer.freeze();
+            stage.awaitForward();
+            stage.awaitPayments("payments settle over every channel without it");
+            stage.note("the signer wakes up");
+            signer.wake();
+        }
+    },
+
     /** Last of the usual ones, since the hub stays on the next release. */
     UPGRADE {
         @Override
@@ -155,20 +180,25 @@ public enum Action {
         return this == FREEZE || this == PARTITION;
     }
 
+    boolean needsSigner() {
+        return this == SIGNER_KILL || this == SIGNER_FREEZE;
+    }
+
     /** Whether the hub is told before, and can hand over. */
     boolean isPlanned() {
         return this == ROLLING || this == SCALE || this == UPGRADE;
     }
 
-    /** All but what needs a system that this is not. */
-    public static List<Action> possible() {
+    /** All but what needs a system that this is not, or a signer that the hub has not. */
+    public static List<Action> possible(boolean signer) {
         boolean linux = System.getProperty("os.name").equals("Linux");
-        return Arrays.stream(values()).filter(action -> linux || action != PARTITION).toList();
+        return Arrays.stream(values()).filter(action -> linux || action != PARTITION)
+                .filter(action -> signer || !action.needsSigner()).toList();
     }
 
     /** Of those, the ones in which something happens. */
-    public static List<Action> usual() {
-        return possible().stream().filter(action -> action != NONE).toList();
+    public static List<Action> usual(boolean signer) {
+        return possible(signer).stream().filter(action -> action != NONE).toList();
     }
 
     /** As it is written on the command line. */

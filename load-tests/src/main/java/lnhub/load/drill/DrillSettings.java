@@ -17,9 +17,10 @@ import lnhub.node.sandbox.processes.HubProcess;
  * @param seed chooses the victims
  * @param from the bin/hub of an earlier commit's checkout, which the hub runs until it is upgraded to this build
  * @param dialable whether the hub can dial the peers that pay
+ * @param signer whether the hub has a validating signer, with a standby
  */
 public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, List<Action> actions, long seed,
-        Optional<Path> from, boolean dialable) {
+        Optional<Path> from, boolean dialable, boolean signer) {
     /** A hub lets no peer open more of them at once. */
     public static final int CHANNELS_EACH = 8;
     private static final int MOST = 9;
@@ -48,8 +49,12 @@ public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, Lis
         if (Collections.frequency(actions, Action.UPGRADE) > 1) {
             throw new IllegalArgumentException("there is only one release to upgrade to");
         }
-        if (!Action.possible().containsAll(actions)) {
-            throw new IllegalArgumentException("here only these are possible: " + Action.possible());
+        if (!signer && actions.stream().anyMatch(Action::needsSigner)) {
+            throw new IllegalArgumentException(actions.stream().filter(Action::needsSigner).toList()
+                    + " needs --signer");
+        }
+        if (!Action.possible(true).containsAll(actions)) {
+            throw new IllegalArgumentException("here only these are possible: " + Action.possible(signer));
         }
         if (from.isPresent()) {
             FormerRelease.requireCompatible(from.get());
@@ -59,16 +64,17 @@ public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, Lis
 
     /** For a hub that starts on this build. */
     public DrillSettings(int nodes, int idlePeers, int rate, int seconds, List<Action> actions, long seed) {
-        this(nodes, idlePeers, rate, seconds, actions, seed, Optional.empty(), false);
+        this(nodes, idlePeers, rate, seconds, actions, seed, Optional.empty(), false, false);
     }
 
     /** The same for a hub that starts on another. */
     public DrillSettings from(Path launcher) {
-        return new DrillSettings(nodes, idlePeers, rate, seconds, actions, seed, Optional.of(launcher), dialable);
+        return new DrillSettings(nodes, idlePeers, rate, seconds, actions, seed, Optional.of(launcher), dialable,
+                signer);
     }
 
     public DrillSettings dialable(boolean wanted) {
-        return new DrillSettings(nodes, idlePeers, rate, seconds, actions, seed, from, wanted);
+        return new DrillSettings(nodes, idlePeers, rate, seconds, actions, seed, from, wanted, signer);
     }
 
     /** Payments leave at their own times, whatever happens; in turn, or chance alone would leave gaps of a second. */
@@ -78,7 +84,8 @@ public record DrillSettings(int nodes, int idlePeers, int rate, int seconds, Lis
                 "warm-up=" + (many ? 3_000 : 500), "in-flight=10", "rate=" + rate, "in-turn=true",
                 "senders=" + (many ? 12 : 6), "receivers=" + (many ? 13 : 6), "idle=" + idlePeers,
                 "channels-each=" + (many ? CHANNELS_EACH : 1), "hub.journal=postgres", "hub.processes=" + nodes,
-                "dialable=" + dialable, "hub.wired=" + actions.contains(Action.PARTITION),
+                "dialable=" + dialable,
+                "hub.signers=" + (signer ? 2 : 0), "hub.wired=" + actions.contains(Action.PARTITION),
                 "hub.launcher=" + HubProcess.quoted(from.map(Path::toString).orElse("")),
                 "hub.jvm=\"-Xmx" + (many ? 1024 : 512) + "m " + HubProcess.COLLECTOR + compiler() + "\""));
     }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import lnhub.load.flood.Flood;
 import lnhub.load.peer.SyntheticChannel;
@@ -26,6 +27,7 @@ final class Gaps implements Flood.Onlooker {
     private final Map<SyntheticChannel, Track> tracks = new HashMap<>();
     private final List<Silence> silences = new ArrayList<>();
     private long longestPaymentNanos;
+    private OptionalLong latestSettledDueNanos = OptionalLong.empty();
     private long askAfterNanos = Long.MAX_VALUE;
 
     /** From good to bad. A channel that was down or touched is in doubt until a payment has settled over it. */
@@ -193,6 +195,9 @@ final class Gaps implements Flood.Onlooker {
         wanted.getFirst().waiting.remove(new Waiting(wanted.getLast(), wish.dueNanos()));
         wanted.getLast().waiting.remove(new Waiting(wanted.getFirst(), wish.dueNanos()));
         if (!settledOver.isEmpty()) {
+            if (!hasSettledSince(wish.dueNanos())) {
+                latestSettledDueNanos = OptionalLong.of(wish.dueNanos());
+            }
             // Another channel of the same peer may have stood in.
             wanted.stream().filter(track -> track.health != Health.DOWN).forEach(track -> track.stillNanos = 0);
         }
@@ -222,6 +227,11 @@ final class Gaps implements Flood.Onlooker {
     /** How many channels have settled nothing since then. */
     synchronized long silentSince(long nanos) {
         return tracks.values().stream().filter(track -> track.settledNanos - nanos < 0).count();
+    }
+
+    /** Whether a payment has settled that was not due before then. */
+    synchronized boolean hasSettledSince(long nanos) {
+        return latestSettledDueNanos.stream().anyMatch(dueNanos -> dueNanos - nanos >= 0);
     }
 
     /** Whether all payments have ended that were due before then. */

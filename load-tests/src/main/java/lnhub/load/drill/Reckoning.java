@@ -51,8 +51,10 @@ final class Reckoning {
         List<String> wrong = new ArrayList<>(stage.wrong());
         books.get().forEach(difference -> wrong.add("hub books check, " + difference));
         wrong.addAll(hub.crowd().faults());
-        return accounts.report(settings, acts, flood, Closures.since(height, hub.hub().coins(), hub.crowd().peers()),
-                wrong);
+        stage.signer().ifPresent(signer -> wrong.addAll(signer.faults()));
+        DrillReport report = accounts.report(settings, acts, flood,
+                Closures.since(height, hub.hub().coins(), hub.crowd().peers()), wrong);
+        return stage.signer().map(signer -> report.with(signer.report())).orElse(report);
     }
 
     /** @return false while a process of the hub does not answer */

@@ -26,6 +26,7 @@ import lnhub.node.NodeFile;
 import lnhub.node.sandbox.processes.Await;
 import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.node.sandbox.processes.LocalCluster;
+import lnhub.node.sandbox.processes.SignerProcesses;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.hubrpc.Member;
 import lnhub.ops.lnrpc.GetInfoRequest;
@@ -48,6 +49,7 @@ final class Stage {
     private final SplittableRandom chance;
     private final Timeline timeline;
     private final Optional<Releases> releases;
+    private final Optional<SignerWatch> signer;
     private final List<String> wrong = new ArrayList<>();
     private Disturbance disturbance;
 
@@ -64,6 +66,7 @@ final class Stage {
         this.members = this.hub::members;
         this.payers = hub.payers();
         this.payments = payments;
+        this.signer = cluster.signer().map(SignerWatch::new);
         List<SyntheticChannel> busy = payers.stream().flatMap(peer -> peer.channels().stream()).toList();
         List<SyntheticChannel> channels = hub.crowd().peers().stream().flatMap(peer -> peer.channels().stream())
                 .toList();
@@ -83,6 +86,7 @@ final class Stage {
         timeline.watch(goOn,
                 "some channels stand still", "reestablish: every channel goes on");
         watchMoves(channels.size());
+        signer.ifPresent(watch -> timeline.watch(watch::answers, "the signer is away", "a signer answers"));
     }
 
     private void watchMoves(int channels) {
@@ -152,6 +156,28 @@ final class Stage {
     void turnTo(int index) throws IOException, InterruptedException {
         turn();
         touch(cluster.process(index));
+    }
+
+    /** The same, when it happens to the active signer: once that has a standby, as a node in production has. */
+    HubProcess turnToSigner() throws IOException, InterruptedException {
+        SignerProcesses processes = cluster.signer().orElseThrow();
+        until("the signer to have a standby", processes::areAllListening);
+        turn();
+        // No channel is elsewhere, as with the database.
+        cluster.running().forEach(process -> disturbance.touch(process.pid()));
+        return processes.awaitActive();
+    }
+
+    /** Notes the gap from now, when the signer has just failed, until a new payment has settled. */
+    void awaitForward() throws IOException, InterruptedException {
+        long failed = System.nanoTime();
+        until("a forward without that signer", () -> gaps.hasSettledSince(failed));
+        signer.orElseThrow().addGap(Duration.ofNanos(System.nanoTime() - failed));
+        note("the hub forwards again");
+    }
+
+    Optional<SignerWatch> signer() {
+        return signer;
     }
 
     /** What it hosted when the turn began, or had the connection of, is not elsewhere. */
@@ -256,6 +282,9 @@ final class Stage {
             }
             if (cluster.running().size() > before) {
                 note(cluster.running().size() + " of " + cluster.size() + " processes run");
+            }
+            if (signer.isPresent() && signer.get().supervise() > 0) {
+                note("a signer ended, started again");
             }
             timeline.look();
             return condition.holds();

@@ -82,6 +82,7 @@ public final class FloodRun {
         faults.addAll(flooded.crowd().faults());
         List<String> lost = lost(hub, flooded.conservation());
         faults.addAll(lost);
+        faults.addAll(hub.signerFaults());
         if (settings.hub().running().isPresent()) {
             faults.addAll(close(flooded));
         }
@@ -125,8 +126,9 @@ public final class FloodRun {
         return new FloodReport(settled, m.failed(), m.count(Outcome.FAILED_AS_EXPECTED), m.count(Outcome.REFUSED),
                 m.count(Outcome.UNSENT), m.elapsedSeconds(), settled / Math.max(1e-3, m.elapsedSeconds()),
                 ms(latency, 50), ms(latency, 90), ms(latency, 99), latency.getMaxValue() / NANOS_PER_MS,
-                spent.hubMs() / each, split, spent.databaseMs() / each, (spent.peersMs() - floor.spentMs()) / each,
-                floor.ms(), spent.htlcSignatures() / (double) Math.max(1, spent.commitments()),
+                spent.hubMs() / each, split, spent.databaseMs() / each, spent.signerMs() / each,
+                (spent.peersMs() - floor.spentMs()) / each, floor.ms(),
+                spent.htlcSignatures() / (double) Math.max(1, spent.commitments()),
                 spent.commitments() / each, spent.peersHtlcSignatures() / each, spent.journalFor(each), hub.memory(),
                 answerMs, conserved, wrong, m.seconds(), minutes, latencies(latency), settings.byName());
     }

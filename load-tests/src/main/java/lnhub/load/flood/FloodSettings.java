@@ -23,6 +23,9 @@ import lnhub.protocol.crypto.PublicKey;
 /** What {@code flood.conf} describes, each field under its name there. @param byName all of them once more */
 public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts amounts, Failures failures,
         Surroundings surroundings, long seed, Hub hub, Map<String, Object> byName) {
+    /** What --signer stands for, as KEY=VALUE. */
+    public static final List<String> SIGNER = List.of("hub.signers=1", "hub.journal=postgres");
+
     private static final int MOST_PEERS = 10_000;
     private static final long MOST_SAT = 1_000_000_000;
     private static final int MOST_PAYMENTS = 100_000_000;
@@ -72,7 +75,8 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
 
     /** The hub that is started for the flood, unless there is one that runs. */
     public record Hub(Journal journal, int processes, boolean wired, List<String> jvm, Chain chain,
-            Optional<Path> launcher, Optional<Running> running, String settings) {
+            Optional<Path> launcher, Optional<Running> running, String settings, int signers,
+            String signerSettings) {
     }
 
     /**
@@ -132,8 +136,8 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
     FloodSettings recorded() {
         List<String> jvm = Stream.concat(hub.jvm.stream(), CpuSplit.RECORDING.stream()).toList();
         return new FloodSettings(length, arrival, crowd, amounts, failures, surroundings, seed,
-                new Hub(hub.journal, hub.processes, hub.wired, jvm, hub.chain, hub.launcher, hub.running,
-                        hub.settings), byName);
+                new Hub(hub.journal, hub.processes, hub.wired, jvm, hub.chain, hub.launcher, hub.running, hub.settings,
+                        hub.signers, hub.signerSettings), byName);
     }
 
     /** KEY=VALUE. What would want quotes in a file, such as an address, is taken as it is. */
@@ -191,6 +195,8 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
         refuse(heldBlocks() > MOST_HELD_BLOCKS, "held-seconds must be at most " + MOST_HELD_BLOCKS
                 + " times block-seconds: no HTLC may last longer");
         refuse(hub.processes > 1 && hub.journal == Journal.H2, "hub.processes above 1 needs hub.journal=postgres");
+        refuse(hub.signers > 0 && hub.running.isPresent(), "a signer is only for a hub that the flood starts itself");
+        refuse(hub.signers > 0 && hub.journal == Journal.H2, "a signer needs hub.journal=postgres");
     }
 
     private static void refuse(boolean wrong, String why) {
@@ -203,7 +209,8 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
         List<String> jvm = Arrays.stream(c.getString("hub.jvm").split(" ")).filter(word -> !word.isBlank()).toList();
         return new Hub(choice(c, "hub.journal", Journal.class), whole(c, "hub.processes", 1, 9),
                 c.getBoolean("hub.wired"), jvm, choice(c, "hub.chain", Chain.class), launcher(c), running(c),
-                c.getString("hub.settings"));
+                c.getString("hub.settings"),
+                whole(c, "hub.signers", 0, 2), c.getString("hub.signer-settings"));
     }
 
     private static Optional<Path> launcher(Config config) {

@@ -80,9 +80,17 @@ public final class FloodedHub implements AutoCloseable {
             readyMade = new ReadyMadeChannels(crowd, seed(cluster), new JournalRows(cluster.database()));
             readyMade.make(idle(), wanted.channelsEach(), wanted.capacitySat(), hub.coins());
         }
+        awaitSigner();
         planner = new Planner(settings, hub.nodeId(), crowd.peers());
         planner.height(hub.coins().height());
         conservation = new Conservation(crowd.peers());
+    }
+
+    /** Until it has seen the fundings buried: forwards have no cover before. */
+    private void awaitSigner() throws IOException, InterruptedException {
+        if (hub.signer().isPresent()) {
+            hub.signer().get().awaitTip(hub.coins().height());
+        }
     }
 
     /** The payers listen, announce their addresses and connect anew. No payment may be in flight. */
@@ -105,8 +113,9 @@ public final class FloodedHub implements AutoCloseable {
 
     /** Its mnemonic; a date may stand below. */
     private static NodeSeed seed(LocalCluster cluster) throws IOException {
+        Path folder = cluster.signer().map(signer -> signer.folder(0).path()).orElse(cluster.folder(0));
         return NodeSeed.fromMnemonic(List.of(
-                Files.readAllLines(cluster.folder(0).resolve("seed.txt")).getFirst().split(" ")));
+                Files.readAllLines(folder.resolve("seed.txt")).getFirst().split(" ")));
     }
 
     private List<SyntheticPeer> idle() {
@@ -117,6 +126,9 @@ public final class FloodedHub implements AutoCloseable {
     public void connectIdle() throws IOException, InterruptedException {
         if (hub.cluster().isPresent()) {
             try {
+                if (hub.signer().isPresent() && !readyMade.states().isEmpty()) {
+                    hub.signer().get().adopt(readyMade.states());
+                }
                 readyMade.write();
             } catch (SQLException refused) {
                 throw new IOException("the hub's database takes no channels", refused);

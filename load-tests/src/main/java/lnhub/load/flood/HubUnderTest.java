@@ -35,6 +35,7 @@ import lnhub.node.sandbox.processes.BitcoindBinary;
 import lnhub.node.sandbox.processes.BitcoindProcess;
 import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.node.sandbox.processes.LocalCluster;
+import lnhub.node.sandbox.processes.SignerProcesses;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.hubrpc.ChannelBalanceMsat;
 import lnhub.ops.hubrpc.ChannelBalancesMsatRequest;
@@ -47,6 +48,7 @@ import lnhub.ops.lnrpc.GetInfoResponse;
 import lnhub.ops.lnrpc.ListChannelsRequest;
 import lnhub.ops.lnrpc.NodeInfoRequest;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.signer.SignerStatus;
 
 /** The hub that a flood loads: one that runs, or one in processes of its own, with its chain. */
 public final class HubUnderTest implements AutoCloseable {
@@ -134,7 +136,8 @@ public final class HubUnderTest implements AutoCloseable {
             reached = processes.getFirst().lightning();
         } else {
             LocalCluster.Settings each = new LocalCluster.Settings(hub, "", settings.jvm(), settings.wired(), program,
-                    Optional.empty());
+                    Optional.of(new SignerProcesses.Settings(chain.rpcUrl(), chain.cookieFile(), settings.signers(),
+                            settings.signerSettings(), settings.jvm(), program)).filter(_ -> settings.signers() > 0));
             LocalCluster started = own(LocalCluster.start(Hub.class, settings.processes(), folder, each,
                     Optional.empty()));
             cluster = Optional.of(started);
@@ -186,6 +189,10 @@ public final class HubUnderTest implements AutoCloseable {
         return cluster;
     }
 
+    public Optional<SignerProcesses> signer() {
+        return cluster.flatMap(LocalCluster::signer);
+    }
+
     PublicKey nodeId() {
         return nodeId;
     }
@@ -224,6 +231,22 @@ public final class HubUnderTest implements AutoCloseable {
     /** What its PostgreSQL has used, where this has started one. */
     long databaseCpuMs() {
         return cluster.flatMap(LocalCluster::postgres).map(server -> ProcessUsage.cpuMs(server.pid())).orElse(0L);
+    }
+
+    /** What the processes of its signer have used that run now. */
+    public long signerCpuMs() {
+        return signer().stream().flatMap(signer -> signer.processes().stream())
+                .mapToLong(process -> ProcessUsage.cpuMs(process.pid())).sum();
+    }
+
+    /** What an honest hub never makes its signer do; of the active process, since it started. */
+    public List<String> signerFaults() throws IOException, InterruptedException {
+        return signer().isEmpty() ? List.of() : faults(signer().get().await());
+    }
+
+    public static List<String> faults(SignerStatus signer) {
+        return Stream.concat(signer.stopped().map(why -> "the signer has stopped: " + why).stream(),
+                signer.lastRefusal().map(last -> last.refused().text()).stream()).toList();
     }
 
     /** On their heaps, once they have collected garbage. */

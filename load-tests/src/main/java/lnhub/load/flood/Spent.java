@@ -25,6 +25,7 @@ final class Spent {
     private StatsResponse after;
     private double peersMs;
     private long databaseMs;
+    private long signerMs;
     private long commitments;
     private long htlcSignatures;
     private long peersHtlcSignatures;
@@ -44,6 +45,7 @@ final class Spent {
         peersMs += sign * ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime()
                 / NANOS_PER_MS;
         databaseMs += sign * hub.databaseCpuMs();
+        signerMs += sign * hub.signerCpuMs();
         commitments += sign * heard.commitments().sum();
         htlcSignatures += sign * heard.htlcSignatures().sum();
         peersHtlcSignatures += sign * heard.toVerify().sum();
@@ -74,6 +76,10 @@ final class Spent {
 
     double databaseMs() {
         return databaseMs;
+    }
+
+    double signerMs() {
+        return signerMs;
     }
 
     double peersMs() {

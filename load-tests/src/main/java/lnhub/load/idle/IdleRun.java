@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import lnhub.load.flood.Flood;
@@ -17,6 +18,7 @@ import lnhub.load.report.IdleReport;
 import lnhub.node.sandbox.processes.Await;
 import lnhub.node.sandbox.processes.Folders;
 import lnhub.node.sandbox.processes.LocalCluster;
+import lnhub.node.sandbox.processes.SignerProcesses;
 import lnhub.ops.hubrpc.MetricsRequest;
 
 /** A hub with a few busy channels, then with many idle ones beside them, then killed and started again. */
@@ -79,6 +81,7 @@ public final class IdleRun {
         }
         List<String> wrong = new ArrayList<>(hub.crowd().faults());
         wrong.addAll(flood.measurements().wrong());
+        wrong.addAll(hub.hub().signerFaults());
         wrong.addAll(FloodRun.lost(hub.hub(), hub.conservation()));
         List<SyntheticChannel> all = channels(hub.crowd().peers());
         return new IdleReport(all.size(), all.size() - channels(hub.payers()).size(), few, full, answers, start,
@@ -151,9 +154,16 @@ public final class IdleRun {
         List<SyntheticChannel> busy = channels(hub.payers());
         List<SyntheticChannel> all = channels(hub.crowd().peers());
         cluster.kill(0);
+        Optional<SignerProcesses> signer = cluster.signer();
+        if (signer.isPresent()) {
+            signer.get().processes().getFirst().kill();
+        }
         new Await(PATIENCE_SECONDS).until("the peers to lose the hub",
                 () -> all.stream().noneMatch(SyntheticChannel::isUp));
         long began = System.nanoTime();
+        if (signer.isPresent()) {
+            signer.get().supervise();
+        }
         double runs = until(began, "the hub to run", () -> {
             cluster.supervise();
             return !cluster.running().isEmpty();
@@ -163,7 +173,8 @@ public final class IdleRun {
         flood.warmUp(busy.size()); // each has one attempt: a refusal is a fault
         double paid = (System.nanoTime() - began) / SECOND;
         double allUp = until(began, "all channels", () -> all.stream().allMatch(SyntheticChannel::isUp));
-        return new IdleReport.Start(runs, busyUp, busyCpuMs, paid, allUp, hub.hub().cpuMs());
+        return new IdleReport.Start(runs, busyUp, busyCpuMs, paid, allUp, hub.hub().cpuMs(),
+                hub.hub().signerCpuMs());
     }
 
     private static double until(long began, String what, Await.Condition condition)

@@ -12,8 +12,9 @@ import lnhub.node.sandbox.processes.HubProcess;
  * @param busy of them have forwarded something before the hub starts again
  * @param forwards are put into its history
  * @param books whether they are of a year and of all channels, and the books are timed in place of the lists
+ * @param signer whether the hub has a validating signer
  */
-public record IdleSettings(int channels, int busy, int forwards, boolean books) {
+public record IdleSettings(int channels, int busy, int forwards, boolean books, boolean signer) {
     /** A hub lets no peer open more of them at once. */
     public static final int CHANNELS_EACH = 8;
     private static final int MOST = 80_000;
@@ -48,7 +49,8 @@ public record IdleSettings(int channels, int busy, int forwards, boolean books) 
         return FloodSettings.read(Optional.empty(), List.of("warm-up=" + busy * PAYMENTS_EACH, "in-flight=20",
                 "senders=" + payers / 2, "receivers=" + (payers - payers / 2),
                 "idle=" + (channels / CHANNELS_EACH - payers), "channels-each=" + CHANNELS_EACH,
-                "capacity-sat=10000000", "hub.journal=postgres", "hub.settings=" + HubProcess.quoted(more),
+                "capacity-sat=10000000", "hub.journal=postgres", "hub.signers=" + (signer ? 1 : 0),
+                "hub.settings=" + HubProcess.quoted(more),
                 "hub.jvm=\"-Xmx" + (HEAP_MB + channels / CHANNELS_PER_MB) + "m " + HubProcess.COLLECTOR + "\""));
     }
 }

@@ -10,6 +10,7 @@ import lnhub.persistence.tables.JournalWriter;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Event;
+import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.signer.LocalChannelSigner;
@@ -31,6 +32,7 @@ public final class ReadyMadeChannels {
     private final NodeSeed hub;
     private final JournalRows journal;
     private final List<JournalWriter.Row> unwritten = new ArrayList<>();
+    private final List<Normal> states = new ArrayList<>();
 
     /** @param hub its seed: its keys are in the funding outputs */
     public ReadyMadeChannels(Crowd crowd, NodeSeed hub, JournalRows journal) {
@@ -50,14 +52,21 @@ public final class ReadyMadeChannels {
                     .toList();
             fund(pairs, coins);
             pairs.forEach(pair -> unwritten.addAll(pair.rows()));
+            pairs.forEach(pair -> states.add(pair.ours.opened().resultNow()));
             pairs.forEach(Pair::remember);
         }
+    }
+
+    /** The hub's side of those that are not written yet. */
+    public List<Normal> states() {
+        return List.copyOf(states);
     }
 
     /** Puts what was made into the journal. The hub finds it there within a minute, whether the peers come or not. */
     public void write() throws SQLException {
         journal.write(unwritten);
         unwritten.clear();
+        states.clear();
     }
 
     private static void fund(List<Pair> pairs, Coins coins) throws InterruptedException {

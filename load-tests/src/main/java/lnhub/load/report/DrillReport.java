@@ -1,7 +1,9 @@
 package lnhub.load.report;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * What a drill has shown. The names are those of its JSON.
@@ -11,9 +13,11 @@ import java.util.Locale;
  * @param stuckHtlcs that have not ended, for the hub or for its peer
  * @param doubleForwards HTLCs that the hub has passed on twice, or after it had ended them
  * @param wrong the first few things that must not be
+ * @param signer null without one
  */
 public record DrillReport(long seed, int nodes, long settled, long failed, List<Act> actions, long lostMsat,
-        long stuckHtlcs, long forceCloses, long doubleForwards, long revokedPublished, List<String> wrong) {
+        long stuckHtlcs, long forceCloses, long doubleForwards, long revokedPublished, List<String> wrong,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Signer signer) {
 
     /**
      * One thing that has happened.
@@ -60,8 +64,27 @@ public record DrillReport(long seed, int nodes, long settled, long failed, List<
     public record OtherHosts(int channels, int disconnected) {
     }
 
+    /**
+     * The validating signer.
+     *
+     * @param gapsMs from each kill or freeze of the active one until a payment has settled that left after it
+     * @param refusals of all its processes
+     */
+    public record Signer(List<Double> gapsMs, long refusals, boolean stopped) {
+        private String text() {
+            return String.format(Locale.ROOT, "signer: refusals %d, stopped %b%s%n", refusals, stopped,
+                    gapsMs.isEmpty() ? "" : gapsMs.stream().map(ms -> String.format(Locale.ROOT, "%.1f s", ms / 1000))
+                            .collect(Collectors.joining(", ", "; forwards again after ", "")));
+        }
+    }
+
     /** @param seconds since the action began */
     public record Step(double seconds, String what) {
+    }
+
+    public DrillReport with(Signer seen) {
+        return new DrillReport(seed, nodes, settled, failed, actions, lostMsat, stuckHtlcs, forceCloses, doubleForwards,
+                revokedPublished, wrong, seen);
     }
 
     /** Whether nothing was lost, and nothing else was wrong. */
@@ -96,8 +119,9 @@ public record DrillReport(long seed, int nodes, long settled, long failed, List<
 
                 settled %,d, failed %,d; seed %d
                 lostMsat %d, stuckHtlcs %d, forceCloses %d, doubleForwards %d, revokedPublished %d
-                %s
+                %s%s
                 """, settled, failed, seed, lostMsat, stuckHtlcs, forceCloses, doubleForwards, revokedPublished,
+                signer == null ? "" : signer.text(),
                 held() ? "Nothing was lost." : "Something went wrong: " + String.join("; ", wrong))).toString();
     }
 }

@@ -13,6 +13,7 @@ import java.util.OptionalDouble;
  * @param hubCpuMsPerForward of all that the hub's processes did while these payments were under way, by settled payment
  * @param hubCpuMsPerForwardBy the same by what it was spent on; empty where the system does not tell
  * @param databaseCpuMsPerForward of a PostgreSQL that was started for the flood; else 0
+ * @param signerCpuMsPerForward of its validating signer, whose database counts above; 0 without one
  * @param cryptoFloorMs CPU of what no hub can do without for a forward, the mean of a sample in each second
  * @param htlcsPerCommitment signatures of HTLCs in each commitment_signed of the hub's
  * @param commitmentsPerForward commitment_signed of the hub's for each settled payment
@@ -26,6 +27,7 @@ import java.util.OptionalDouble;
 public record FloodReport(long settled, long failed, long failedAsExpected, long refused, long unsent,
         double elapsedSeconds, double forwardsPerSecond, double p50Ms, double p90Ms, double p99Ms, double maxMs,
         double hubCpuMsPerForward, Map<String, Double> hubCpuMsPerForwardBy, double databaseCpuMsPerForward,
+        double signerCpuMsPerForward,
         double peersCpuMsPerForward, double cryptoFloorMs, double htlcsPerCommitment, double commitmentsPerForward,
         double verifiedPerForward, Journal journal, Memory memory, double getInfoMaxMs, boolean conserved,
         List<String> wrong, List<Second> seconds, List<Minute> minutes, List<Latency> latencies,
@@ -106,6 +108,8 @@ public record FloodReport(long settled, long failed, long failedAsExpected, long
                 """, settled, elapsedSeconds, forwardsPerSecond, failed, failedAsExpected, refused, unsent, p50Ms,
                 p90Ms, p99Ms, maxMs, hubCpuMsPerForward, cryptoFloorMs, peersCpuMsPerForward)
                 + split()
+                + (signerCpuMsPerForward == 0 ? ""
+                        : String.format(Locale.ROOT, "signer        %.2f ms of CPU each%n", signerCpuMsPerForward))
                 + (databaseCpuMsPerForward == 0 ? ""
                         : String.format(Locale.ROOT, "PostgreSQL    %.2f ms of CPU each%n", databaseCpuMsPerForward))
                 + String.format(Locale.ROOT, """

@@ -40,9 +40,10 @@ public record IdleReport(int channels, int idle, Rest few, Rest full, List<Answe
      * @param busyCpuMs   what the process had used by then
      * @param paidSeconds until as many payments have settled as there are busy channels
      * @param allSeconds  until all are
+     * @param signerCpuMs what a signer had used by then, which is killed and started with the hub; else 0
      */
     public record Start(double runsSeconds, double busySeconds, long busyCpuMs, double paidSeconds, double allSeconds,
-            long allCpuMs) {
+            long allCpuMs, long signerCpuMs) {
     }
 
     /** On the heap, with its share of the peer's connection. */
@@ -66,12 +67,13 @@ public record IdleReport(int channels, int idle, Rest few, Rest full, List<Answe
                   the process runs           %8.1f s
                   the busy channels are up   %8.1f s   (%,d ms of CPU)
                   as many payments settled   %8.1f s
-                  all channels are up        %8.1f s   (%,d ms of CPU)
+                  all channels are up        %8.1f s   (%,d ms of CPU%s)
                 %s
                 """, channels, idle, full.aliveBytes / MB, idleKb(), full.cpuMsPerSecond,
                 forThousand(full.cpuMsPerSecond - few.cpuMsPerSecond), full.cpuMsPerBlock,
                 forThousand(full.cpuMsPerBlock - few.cpuMsPerBlock), full.awake, said(), start.runsSeconds,
                 start.busySeconds, start.busyCpuMs, start.paidSeconds, start.allSeconds, start.allCpuMs,
+                start.signerCpuMs == 0 ? "" : String.format(Locale.ROOT, ", and %,d of the signer", start.signerCpuMs),
                 wrong.isEmpty() ? "Nothing was lost." : "Something went wrong: " + String.join("; ", wrong));
     }
 

@@ -88,10 +88,15 @@ public final class SweepPage {
                         Collectors.mapping(Sweep.Result::report, Collectors.toList())));
         return builds.entrySet().stream().map(build -> String.format(Locale.ROOT,
                 "medians of %s: %.0f a second, p50 %.0f ms, %.2f ms of the hub's CPU each, %.2f of PostgreSQL's"
-                        + " (floor %.2f)", build.getKey(), median(build.getValue(), FloodReport::forwardsPerSecond),
+                        + "%s (floor %.2f)", build.getKey(), median(build.getValue(), FloodReport::forwardsPerSecond),
                 median(build.getValue(), FloodReport::p50Ms), median(build.getValue(), FloodReport::hubCpuMsPerForward),
                 median(build.getValue(), FloodReport::databaseCpuMsPerForward),
+                signer(median(build.getValue(), FloodReport::signerCpuMsPerForward)),
                 median(build.getValue(), FloodReport::cryptoFloorMs))).toList();
+    }
+
+    private static String signer(double cpuMs) {
+        return cpuMs == 0 ? "" : String.format(Locale.ROOT, ", %.2f of the signer's", cpuMs);
     }
 
     private static double median(List<FloodReport> reports, ToDoubleFunction<FloodReport> figure) {
@@ -101,8 +106,10 @@ public final class SweepPage {
     /** For a terminal. */
     public static String text(Sweep.Result result) {
         FloodReport report = result.report();
-        return String.format(Locale.ROOT, "  %.0f a second, p99 %.0f ms, %.2f ms of the hub's CPU each (floor %.2f)%s",
-                report.forwardsPerSecond(), report.p99Ms(), report.hubCpuMsPerForward(), report.cryptoFloorMs(),
+        return String.format(Locale.ROOT,
+                "  %.0f a second, p99 %.0f ms, %.2f ms of the hub's CPU each%s (floor %.2f)%s",
+                report.forwardsPerSecond(), report.p99Ms(), report.hubCpuMsPerForward(),
+                signer(report.signerCpuMsPerForward()), report.cryptoFloorMs(),
                 report.held() ? "" : "; " + report.verdict());
     }
 }

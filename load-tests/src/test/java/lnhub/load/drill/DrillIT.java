@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import lnhub.load.report.DrillReport;
 import lnhub.load.sweep.OtherBuild;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +52,7 @@ class DrillIT {
     @Test
     void nothingIsLostWhateverHappens() throws Exception {
         System.out.println("proof.seed=" + SEED);
-        List<Action> actions = Action.possible();
+        List<Action> actions = Action.possible(false);
         DrillReport report = new Drill(new DrillSettings(3, 0, RATE, 0, actions, SEED), System.out::println).run();
         System.out.println(report.text());
         assertThat(report.held()).as(report.text()).isTrue();
@@ -65,5 +66,17 @@ class DrillIT {
                     assertThat(act.failed()).as("payments that failed beyond retries in " + act.action()).isZero();
                     assertThat(act.gapElsewhere().channels()).as("channels that were elsewhere").isPositive();
                 });
+    }
+
+    @Test
+    void nothingIsLostOrRefusedWithASigner() throws Exception {
+        System.out.println("proof.seed=" + SEED);
+        DrillReport report = new Drill(new DrillSettings(3, 0, RATE, 0, Action.usual(true), SEED, Optional.empty(),
+                false, true), System.out::println).run();
+        System.out.println(report.text());
+
+        assertThat(report.held()).as(report.text()).isTrue();
+        assertThat(report.signer().gapsMs()).hasSize(2)
+                .allSatisfy(gapMs -> assertThat(gapMs).isBetween(1.0, BACK_WITHIN_MS));
     }
 }

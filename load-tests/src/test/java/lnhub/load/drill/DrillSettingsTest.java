@@ -22,4 +22,11 @@ class DrillSettingsTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new DrillSettings(3, 0, 40, 300, List.of(Action.UPGRADE, Action.UPGRADE), 1));
     }
+
+    @Test
+    void aSignersActionNeedsASigner() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new DrillSettings(3, 0, 40, 300, List.of(Action.SIGNER_KILL), 1))
+                .withMessage("[signer-kill] needs --signer");
+    }
 }

@@ -39,7 +39,7 @@ class FeeRoundIT {
     void roundsOverTenThousandChannels() throws Exception {
         Path clock = folder.resolve("hours");
         // The payers keep to the default fee of 100 ppm, which a lower ceiling lets pass.
-        FloodSettings settings = new IdleSettings(CHANNELS, BUSY, 0, false).flood("fees { mode = auto,"
+        FloodSettings settings = new IdleSettings(CHANNELS, BUSY, 0, false, false).flood("fees { mode = auto,"
                 + " ceiling-millionths = 99, clock-file = " + HubProcess.quoted(clock.toString()) + " }");
         try (Flood flood = new Flood(settings); FloodedHub hub = FloodedHub.open(settings, folder, flood, false)) {
             Path log = hub.hub().cluster().orElseThrow().folder(0).resolve("hub.log");

@@ -17,7 +17,7 @@ class IdleIT {
 
     @Test
     void channelsThatNobodyUsesCostLittleAndKeepNobodyWaiting() throws Exception {
-        IdleReport report = new IdleRun(new IdleSettings(1_000, 40, 10_000, false), MEASURED_SECONDS,
+        IdleReport report = new IdleRun(new IdleSettings(1_000, 40, 10_000, false, false), MEASURED_SECONDS,
                 System.out::println)
                 .run();
         System.out.println(report.text());

@@ -11,7 +11,7 @@ class IdleReportTest {
     @Test
     void itsJsonSaysWhatAnIdleChannelTakes() throws Exception {
         IdleReport report = new IdleReport(24, 8, new IdleReport.Rest(0, 0, 0, 0), new IdleReport.Rest(8_192, 0, 0, 0),
-                List.of(), new IdleReport.Start(1, 2, 0, 3, 3, 0), List.of());
+                List.of(), new IdleReport.Start(1, 2, 0, 3, 3, 0, 0), List.of());
         assertThat(new ObjectMapper().writeValueAsString(report)).contains("\"idleKb\":1.0");
     }
 }
