@@ -35,6 +35,7 @@ import lnhub.actors.rpc.TransactionCalls;
 import lnhub.actors.rpc.TransactionQueries;
 import lnhub.actors.rpc.WalletQueries;
 import lnhub.actors.services.ApiServices;
+import lnhub.actors.signer.RemoteSigner;
 import lnhub.actors.tower.TowerCalls;
 import lnhub.ops.access.ServerAccess;
 import lnhub.ops.api.Feerates;
@@ -102,7 +103,8 @@ final class ApiAssembly implements AutoCloseable {
         new ReserveCpfp(node, bumps).start();
 
         InvoiceCalls invoices = new InvoiceCalls(node, actors.nodeInvoices(), actors.ledger());
-        PaymentCalls payments = new PaymentCalls(node, actors.nodePayments(), actors.entrances());
+        PaymentCalls payments = new PaymentCalls(node, actors.nodePayments(), actors.entrances(),
+                () -> actors.remoteSigner().flatMap(RemoteSigner::status));
         actors.startFeeEngine();
 
         metrics = new HubMetrics(new MetricSources(figures::now, figures::claims, feerates::minimum,

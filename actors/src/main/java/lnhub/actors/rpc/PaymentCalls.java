@@ -1,10 +1,12 @@
 package lnhub.actors.rpc;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
@@ -28,13 +30,15 @@ import lnhub.protocol.invoice.Invoice;
 import lnhub.protocol.invoice.InvoiceText;
 import lnhub.protocol.invoice.RoutingHint;
 import lnhub.protocol.offer.Bolt12Invoice;
+import lnhub.protocol.signer.SignerStatus;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.wire.Features;
 import lnhub.routing.path.RouteLimits;
 
 /** Checks the operator's payments and turns them into orders. Updates are as {@link NodePayments} has them. */
-public record PaymentCalls(ApiServices services, NodePayments payments, PathEntrances blindedPaths) {
+public record PaymentCalls(ApiServices services, NodePayments payments, PathEntrances blindedPaths,
+        Supplier<Optional<SignerStatus>> signer) {
     private static final int MAX_OUTGOING = 1_000;
     /** From the request to the first HTLC of a given route, which leaves at once. */
     private static final long BEGUN_WITHIN_MS = 60_000;
@@ -55,7 +59,7 @@ public record PaymentCalls(ApiServices services, NodePayments payments, PathEntr
     public Subscription payNode(Payee payee, Options options, Updates<Listed<PaymentView>> updates) {
         Limits limits = options.limits().withParts(1, options.limits().maxPartMsat());
         check(payee, limits, options);
-        return payments.pay(order(payee, limits, options.records()), updates);
+        return pay(order(payee, limits, options.records()), updates);
     }
 
     /**
@@ -68,7 +72,9 @@ public record PaymentCalls(ApiServices services, NodePayments payments, PathEntr
         Invoice invoice = InvoiceCalls.read(pasted, services.facts());
         String text = InvoiceText.bare(pasted);
         if (services.facts().clock().instant().getEpochSecond() >= invoice.expiresAt()) {
-            return payments.track(invoice.paymentHash(), new ExpiredInvoice(text, invoice.expiresAt(), updates));
+            // In lnd's words, which clients look for.
+            return payments.track(invoice.paymentHash(), new RefusedPayment(Optional.of(text), Refusals.invalid(
+                    "invoice expired. Valid until " + Instant.ofEpochSecond(invoice.expiresAt())), updates));
         }
         Refusals.check(invoice.blindedPaths().isEmpty() || options.records().isEmpty(),
                 "custom records cannot be sent over blinded paths");
@@ -81,9 +87,21 @@ public record PaymentCalls(ApiServices services, NodePayments payments, PathEntr
                 last.finalDelta, last.secret, invoice.routingHints().stream().limit(RouteHints.MAX).toList());
         Limits limits = limits(invoice, text, options.limits());
         check(payee, limits, options);
-        return payments.pay(new PaymentOrder(payments.requestId(), payee.paymentHash, payee.nodeId, payee.amountMsat,
+        return pay(new PaymentOrder(payments.requestId(), payee.paymentHash, payee.nodeId, payee.amountMsat,
                 last.finalDelta, last.secret, last.metadata, payee.hints, Optional.of(text), limits, options.records(),
                 tails(last.paths)), updates);
+    }
+
+    private Subscription pay(PaymentOrder order, Updates<Listed<PaymentView>> updates) {
+        return signerRefusal(order.amountMsat()).map(refusal -> payments.track(order.paymentHash(),
+                new RefusedPayment(order.paymentRequest(), refusal, updates)))
+                .orElseGet(() -> payments.pay(order, updates));
+    }
+
+    /** Each channel would refuse the HTLC, or take only some parts, and the payment would fail without a reason. */
+    private Optional<Refused> signerRefusal(long amountMsat) {
+        return signer.get().flatMap(status -> status.refusalOfPayment(Math.ceilDiv(amountMsat, 1000)))
+                .map(refused -> Refusals.precondition(refused.text()));
     }
 
     private PaymentOrder order(Payee payee, Limits limits, Map<Long, Bytes> records) {
@@ -172,6 +190,10 @@ public record PaymentCalls(ApiServices services, NodePayments payments, PathEntr
             path = new RouteFinder.Path(firstChannel(first).ref(), route);
         } catch (Refused unusable) {
             return refuseRoute(paymentHash, unusable);
+        }
+        Optional<Refused> refusal = signerRefusal(first.amountMsat());
+        if (refusal.isPresent()) {
+            return refuseRoute(paymentHash, refusal.get());
         }
         // No other route fits these limits: should this one fail, none is looked for.
         PaymentOrder order = order(new Payee(last.nodeId(), paymentHash, last.amountMsat(),

@@ -34,6 +34,7 @@ import lnhub.protocol.offer.Bolt12Invoice;
 import lnhub.protocol.offer.Bolt12Offer;
 import lnhub.protocol.offer.InvoiceRequest;
 import lnhub.protocol.onion.RouteBlinding;
+import lnhub.protocol.signer.SignerStatus;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.wire.Features;
 import lnhub.protocol.wire.MalformedMessage;
@@ -60,9 +61,11 @@ class PaymentCallsTest extends HubFixture {
     private final RecordingPayments payments = new RecordingPayments();
     private final RecordedUpdates<Listed<PaymentView>> payer = new RecordedUpdates<>();
 
+    private Optional<SignerStatus> signer = Optional.empty();
+
     private PaymentCalls calls() {
         return new PaymentCalls(hub.services, payments, new PathEntrances(TestStates.NODE,
-                (_, _) -> Optional.empty(), hub.graph::get, hub.channels, _ -> false));
+                (_, _) -> Optional.empty(), hub.graph::get, hub.channels, _ -> false), () -> signer);
     }
 
     private static Payee payee(PublicKey nodeId, long amountMsat) {
@@ -142,6 +145,38 @@ class PaymentCallsTest extends HubFixture {
 
         payer.expectRefused(Code.INVALID_ARGUMENT, "invoice expired. Valid until 1970-01-01T01:16:40Z");
         assertThat(payments.orders).isEmpty();
+    }
+
+    private void signerHas(long budgetSat, long inFlightSat, String stopped) {
+        signer = Optional.of(new SignerStatus(new SignerStatus.Accounts(0, 0, new SignerStatus.Usage(1, 1 + budgetSat),
+                new SignerStatus.Usage(0, 0), new SignerStatus.Usage(1, 1 + inFlightSat)), Optional.ofNullable(stopped),
+                Map.of(), Optional.empty()));
+    }
+
+    @ParameterizedTest(name = "{3}")
+    @CsvSource({"4999, 5000, , (daily-budget): the payment is 5000 sat", "5000, 4999, , (max-in-flight)",
+        "5000, 5000, a loss, (stopped)"})
+    void aPaymentBeyondTheSignersLimitsIsRefusedWithTheRule(long budgetSat, long inFlightSat, String stopped,
+            String rule) throws Exception {
+        signerHas(budgetSat, inFlightSat, stopped);
+        calls().payNode(payee(TestStates.PEER, AMOUNT), OPTIONS, payer);
+        payments.updates.failed(NodePayments.refusal(Refusal.NOT_FOUND));
+
+        payer.expectRefused(Code.FAILED_PRECONDITION, rule);
+        assertThat(payments.orders).isEmpty();
+    }
+
+    @Test
+    void aPaymentThatHasUsedUpTheSignersBudgetIsShownWhenItIsRepeated() throws Exception {
+        String invoice = donation(TestHub.NOW.getEpochSecond());
+        signerHas(5_000, 5_000, null);
+        calls().payInvoice(invoice, AMOUNT, OPTIONS, payer);
+        signerHas(0, 5_000, null);
+        calls().payInvoice(invoice, AMOUNT, OPTIONS, payer);
+        payments.updates.next(payment(PaymentStatus.SUCCEEDED, invoice));
+
+        payer.expect(payment(PaymentStatus.SUCCEEDED, invoice));
+        assertThat(payments.orders).hasSize(1);
     }
 
     @Test

@@ -1,30 +1,27 @@
 package lnhub.actors.rpc;
 
-import java.time.Instant;
+import java.util.Optional;
 import lnhub.actors.api.Refused;
 import lnhub.actors.api.Updates;
 import lnhub.actors.ledger.LedgerList.Listed;
 import lnhub.actors.payment.PaymentStatus;
 import lnhub.actors.payment.PaymentView;
-import lnhub.actors.services.Refusals;
 
 /**
- * Whoever pays an expired invoice may have done so before, and lost the answer. Told that it has expired he asks the
- * payee for another one, and pays twice: so he follows the payment that there is, unless that has failed.
+ * A payment that cannot begin now may have been made before, by a client that has lost the answer. A refusal would make
+ * it pay again in another way, so it follows the payment that there is, unless that has failed.
  */
-final class ExpiredInvoice implements Updates<Listed<PaymentView>> {
-    private final String paymentRequest;
+final class RefusedPayment implements Updates<Listed<PaymentView>> {
+    private final Optional<String> paymentRequest;
     private final Updates<Listed<PaymentView>> payer;
     private final Refused refusal;
     private boolean underWay;
     private boolean refused;
 
-    /** @param expiresAt seconds since the epoch */
-    ExpiredInvoice(String paymentRequest, long expiresAt, Updates<Listed<PaymentView>> payer) {
+    RefusedPayment(Optional<String> paymentRequest, Refused refusal, Updates<Listed<PaymentView>> payer) {
         this.paymentRequest = paymentRequest;
         this.payer = payer;
-        // In lnd's words, which clients look for.
-        this.refusal = Refusals.invalid("invoice expired. Valid until " + Instant.ofEpochSecond(expiresAt));
+        this.refusal = refusal;
     }
 
     @Override
@@ -43,7 +40,8 @@ final class ExpiredInvoice implements Updates<Listed<PaymentView>> {
 
     /** Anybody can make an invoice with a hash that he has seen, and would be shown the preimage. */
     private boolean isOfAnother(PaymentView payment) {
-        return payment.order().paymentRequest().filter(paid -> !paid.equalsIgnoreCase(paymentRequest)).isPresent();
+        return payment.order().paymentRequest().filter(paid -> !paid.equalsIgnoreCase(paymentRequest.orElse("")))
+                .isPresent();
     }
 
     @Override
