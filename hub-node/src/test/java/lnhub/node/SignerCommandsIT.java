@@ -1,0 +1,151 @@
+package lnhub.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import lnhub.actors.payment.PaymentStatus;
+import lnhub.node.bitcoind.BitcoindRpc;
+import lnhub.node.bitcoind.TestMoney;
+import lnhub.node.command.Hub;
+import lnhub.node.config.SignerProcessConfig;
+import lnhub.node.sandbox.processes.Folders;
+import lnhub.node.sandbox.processes.HubProcess;
+import lnhub.protocol.transactions.OutPoint;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an operator does with a signer that "hub signer init" has made. */
+@Tag("proof")
+@Timeout(1_800)
+class SignerCommandsIT {
+
+    private static final long CAPACITY_SAT = 2_000_000;
+    private static final String SETTINGS = "channel.buried-depth = 3\n";
+
+    @TempDir
+    private Path folder;
+    private TestNetwork network;
+    private SignerOperator signer;
+    private Path settings;
+    private HubNode hub;
+    private HubNode alice;
+
+    @BeforeEach
+    void init() throws IOException {
+        network = new TestNetwork(folder);
+        signer = new SignerOperator(network, "signer");
+        settings = signer.init(SETTINGS);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        network.close();
+        signer.close();
+    }
+
+    private OutPoint open() throws Exception {
+        signer.start();
+        hub = network.start(settings);
+        alice = network.start(network.configure("alice", SETTINGS));
+        network.fund(alice, 1);
+        network.connect(alice, hub.nodeId(), hub.lightningAddress());
+        OutPoint funding = network.open(alice, hub.nodeId(), CAPACITY_SAT, CAPACITY_SAT * 500);
+        signer.mine(TestNetwork.DEPTH);
+        network.awaitUsable(hub, 1);
+        network.awaitUsable(alice, 1);
+        return funding;
+    }
+
+    @Test
+    void itsProcessTakesTheOperatorsCommandsLoadsNoAkkaAndEndsCleanly() throws Exception {
+        assertThat(signer.tell("status").err()).contains("the signer at 127.0.0.1");
+        Path classes = folder.resolve("classes.log");
+        List<String> command = new ArrayList<>(HubProcess.command(Hub.class, signer.folder().settings(),
+                Stream.concat(NodeProcess.SMALL.stream(), Stream.of("-Xlog:class+load:file=" + classes)).toList(),
+                new HubProcess.Program(HubProcess.Program.own().classPath(), Optional.empty())));
+        command.add(command.lastIndexOf("start"), "signer");
+        Path log = folder.resolve("signer.log");
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        try {
+            Await.until("the signer to serve", () -> !process.isAlive()
+                    || signer.tell("status").out().matches("(?s)State +active.*"));
+            assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
+
+            assertThat(signer.tell("approve --sat 7").out()).contains("Daily budget   0 of 5,000,007 sat");
+            SignerOperator.succeed(signer.tell("approve --sat 9 --fees"));
+            assertThat(signer.tell("approve --sat 0").err()).contains("an approval is 1 to");
+            assertThat(signer.status().at("/fee_budget/limit_sat").asLong()).isEqualTo(1_000_009);
+
+            signer.mine(10);
+            try (BitcoindRpc rpc = new BitcoindRpc(SignerProcessConfig.read(signer.folder().settings()).chain())) {
+                rpc.call("invalidateblock", rpc.call("getblockhash", 5).asText());
+                rpc.call("generatetoaddress", 10, TestMoney.ELSEWHERE);
+            }
+            Await.until("the signer to stop", () -> signer.status().path("stopped").asBoolean());
+            assertThat(signer.tell("status").out()).contains("STOPPED", "undone block 5");
+            assertThat(SignerOperator.succeed(signer.tell("resume"))).doesNotContain("STOPPED");
+
+            SignerOperator.succeed(signer.tell("recertify"));
+            assertThat(signer.tell("status").status()).as("with certificates that it does not know").isEqualTo(1);
+
+            process.destroy();
+            assertThat(process.waitFor()).as(Files.readString(log)).isZero();
+        } finally {
+            process.destroyForcibly();
+        }
+        assertThat(Files.readAllLines(classes)).anyMatch(line -> line.contains("ChainFollower"))
+                .noneMatch(line -> line.contains("] akka."));
+        signer.start();
+        assertThat(signer.status().at("/budget/limit_sat").asLong()).isEqualTo(5_000_007);
+    }
+
+    @Test
+    void itsBackupBringsTheFundsBackAfterTheHubsDatabaseIsLost() throws Exception {
+        OutPoint funding = open();
+        Path backup = folder.resolve("from-signer.backup");
+        assertThat(SignerOperator.succeed(signer.tell("backup --output " + backup))).contains("has 1 channels");
+        network.stop(hub);
+        String text = Files.readString(settings);
+        Folders.delete(network.folder("hub"));
+        signer.folder().copyToHub(Files.createDirectory(network.folder("hub")));
+
+        hub = network.start(Files.writeString(settings, text));
+        SignerOperator.succeed(new Cli(hub).run("restorechanbackup --multi_file " + backup));
+        network.connect(hub, alice.nodeId(), alice.lightningAddress());
+
+        Await.until("alice to close", () -> !network.isUnspent(funding));
+        try (Operator operator = new Operator(hub.client())) {
+            Await.until("the funds", () -> {
+                signer.mine(1);
+                return operator.balance().getConfirmedBalance() > CAPACITY_SAT / 2 - 10_000;
+            });
+        }
+    }
+
+    @Test
+    void withoutItsBitcoindItRefusesNewHtlcsAndStillSignsAForceClose() throws Exception {
+        OutPoint funding = open();
+        signer.stop();
+        signer.set("chain.cookie-file = \"" + Files.writeString(folder.resolve("other-cookie"), "a:b") + "\"");
+        signer.start();
+
+        String invoice = new Cli(alice).invoice("--amt 1000");
+        assertThat(Await.get(TestPayments.pay(hub, invoice, 5_000)).status()).isEqualTo(PaymentStatus.FAILED);
+        assertThat(signer.status().at("/last_refusal/reason").asText()).contains("its bitcoind is behind");
+
+        try (Operator operator = new Operator(hub.client())) {
+            operator.close(funding, true);
+        }
+        Await.until("our commitment", () -> !network.isUnspent(funding));
+    }
+}
