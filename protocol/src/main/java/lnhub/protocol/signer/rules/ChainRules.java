@@ -68,8 +68,9 @@ final class ChainRules {
         channel.fundings.stream().filter(funding -> funding.outPoint().txid().equals(transaction.txid())
                 && funding.isAmong(transaction.outputs())).findFirst().ifPresent(funding -> {
                     channel.put(funding.signed().at(height));
-                    funding.parent().ifPresent(parent -> channel.fundings.removeIf(
-                            other -> !other.outPoint().equals(parent) && !other.parent().equals(funding.parent())));
+                    // After a deep reorganisation it may have splices of its own already.
+                    funding.parent().ifPresent(parent -> channel.fundings.removeIf(other -> !other.spends(funding)
+                            && !other.outPoint().equals(parent) && !other.parent().equals(funding.parent())));
                     channel.settle();
                 });
     }
