@@ -162,7 +162,9 @@ public final class ChannelDriver {
         try {
             complete(state, answers);
         } catch (KnownKeys.Missing missing) {
-            // A signed splice ends the pause, and the HTLCs that have waited need approvals. All is asked again.
+            // A signed splice ends the pause, and the HTLCs that have waited need approvals. Only its signature is
+            // asked for again: an earlier reservation would replace a later one.
+            effects.orElseThrow().removeIf(Effect.TellSigner.class::isInstance);
             ask(missing);
         }
     }
