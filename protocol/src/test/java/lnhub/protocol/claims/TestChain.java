@@ -14,6 +14,7 @@ import fr.acinq.bitcoin.TxOut;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
@@ -56,6 +57,10 @@ public final class TestChain {
 
     public boolean holds(OutPoint outPoint) {
         return coins.containsKey(outPoint);
+    }
+
+    public Optional<TransactionOutput> output(OutPoint outPoint) {
+        return Optional.ofNullable(coins.get(outPoint)).map(Coin::output);
     }
 
     /** A confirmed coin of the wallet. */

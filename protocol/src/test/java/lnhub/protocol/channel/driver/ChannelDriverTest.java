@@ -11,12 +11,19 @@ import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.OnChain;
+import lnhub.protocol.channel.candidates.SpliceRequest;
+import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.channel.kit.CoinSpend;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.SignerMode;
+import lnhub.protocol.channel.kit.SplicedPair;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.kit.TransactionCheck;
+import lnhub.protocol.channel.kit.ValidatingSigner;
+import lnhub.protocol.channel.splicing.SplicePlan;
 import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -210,6 +217,133 @@ class ChannelDriverTest {
 
         assertThat(bob.state().name()).isEqualTo(state);
         assertThat(bob.requests).allMatch(SignerRequest.GetPoint.class::isInstance);
+    }
+
+    // --- a validating signer ---
+
+    private ValidatingSigner validate() {
+        ValidatingSigner signer = new ValidatingSigner(pair.bob.node, SignerMode.TIGHT, List.of(bob.state()));
+        pair.features = SplicedPair.FEATURES;
+        bob.crash();
+        connect();
+        return signer;
+    }
+
+    private static long inFlightMsat(ValidatingSigner signer) {
+        return signer.accounts().inFlight().usedSat() * 1000;
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            an HTLC,         20000, ask ReserveHtlcs; send UpdateAddHtlc
+            a refused HTLC,  19999, ask ReserveHtlcs; store LocalRefused
+            a close,             0, ask ApproveDelivery; store ShutdownDecided; send Shutdown""")
+    void anApprovalComesBeforeAnythingIsStoredOrSent(String name, long budgetSat, String log) {
+        validate().limit("dailyBudgetSat", budgetSat);
+        if (name.contains("HTLC")) {
+            bobAdds(1);
+        } else {
+            bob.tell(new Command.Close());
+        }
+
+        assertThat(String.join("; ", bob.log)).isEqualTo(log);
+    }
+
+    static Stream<Arguments> droppedProposals() {
+        return Stream.of(
+                row("a disconnect", bob -> bob.tell(new Command.Disconnected()), "store LocalRefused",
+                        "ask ReserveHtlcs"),
+                row("a crash", bob -> {
+                    bob.crash();
+                    bob.run();
+                }, "ask ValidateLocalCommitment ReserveHtlcs"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("droppedProposals")
+    void anHtlcThatIsDroppedUnsignedIsReleased(String name, Consumer<DrivenEnd> drop, List<String> log) {
+        ValidatingSigner signer = validate();
+        bobAdds(1);
+        assertThat(inFlightMsat(signer)).isEqualTo(AMOUNT_MSAT);
+        bob.log.clear();
+        drop.accept(bob);
+
+        assertThat(bob.log).isEqualTo(log);
+        assertThat(inFlightMsat(signer)).isZero();
+    }
+
+    @ParameterizedTest(name = "a crash before the signer answers: {0}")
+    @ValueSource(booleans = {false, true})
+    void aReservedHtlcIsSignedThoughTheSignerHasStopped(boolean crashes) {
+        ValidatingSigner signer = validate();
+        bobAdds(1);
+        signer.stop();
+        bob.signerIsAway = true;
+        bob.tell(new Command.Sign());
+        bob.signerIsAway = false;
+        if (crashes) {
+            bob.crash();
+            bob.reconnect();
+        }
+        bob.run();
+
+        assertThat(bob.log).contains("send CommitmentSigned");
+        assertThat(inFlightMsat(signer)).isEqualTo(AMOUNT_MSAT);
+    }
+
+    @Test
+    void htlcsThatHaveWaitedForASpliceAreApprovedOneByOne() {
+        ValidatingSigner signer = validate().limit("dailyBudgetSat", 2 * AMOUNT_MSAT / 1000);
+        pair.alice.tell(new Command.Splice(new SpliceRequest(Bytes32.ZEROES, false, SplicedPair.FEERATE,
+                SplicePlan.out(CoinSpend.toStranger(100_000), SplicedPair.FEERATE))));
+        bob.exchange();
+        assertThat(bob.log).containsSubsequence("ask AddSplice", "store SpliceNegotiated");
+        LongStream.rangeClosed(1, 3).forEach(this::bobAdds);
+        Command prepared = new Command.SplicePrepared(
+                pair.alice.last(Effect.PrepareSplice.class).orElseThrow().transaction().sharedOutPoint().txid(),
+                List.of());
+        pair.alice.tell(prepared);
+        bob.tell(prepared);
+        bob.receive();
+        pair.deliver(pair.bob);
+        pair.deliver(pair.bob);
+        bob.log.clear();
+        bob.receive();
+
+        assertThat(bob.log).containsExactly("ask SignSplice", "ask SignSplice ReserveHtlcs",
+                "ask SignSplice ReserveHtlcs", "ask SignSplice ReserveHtlcs", "store SpliceCompleted LocalRefused",
+                "send UpdateAddHtlc", "send UpdateAddHtlc");
+        assertThat(inFlightMsat(signer)).isEqualTo(2 * AMOUNT_MSAT);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"RevokeLocalCommitment, RevokeAndAck", "SignRemoteCommitment, CommitmentSigned"})
+    void aRefusedMessageIsAskedForAgainOverANewConnection(String request, String message) {
+        validate();
+        bob.refused = asked -> asked.getClass().getSimpleName().equals(request);
+        bob.output.clear();
+        aliceAddsAndSigns(1);
+        assertThat(bob.output).doesNotContain(message);
+        assertThat(bob.effects).hasAtLeastOneElementOfType(Effect.Alert.class)
+                .hasAtLeastOneElementOfType(Effect.Disconnect.class);
+
+        bob.refused = _ -> false;
+        bob.reconnect();
+        bob.exchange();
+        assertThat(pair.bob.commitments().received().htlcs()).singleElement().matches(Htlc.Received::isCommitted);
+    }
+
+    @Test
+    void aRefusedCommitmentIsAskedForAgainAtATick() {
+        validate();
+        bob.refused = SignerRequest.SignLocalCommitment.class::isInstance;
+        bob.tell(new Command.ForceClose("why"));
+        assertThat(published()).isEmpty();
+        assertThat(bob.effects).contains(new Effect.Alert("the signer refuses (known-channel): no"));
+
+        bob.refused = _ -> false;
+        bob.tell(new Command.PayDebts());
+        assertThat(published()).isNotEmpty();
     }
 
     // --- transactions ---

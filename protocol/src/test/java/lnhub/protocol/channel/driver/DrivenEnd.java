@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
@@ -16,6 +17,8 @@ import lnhub.protocol.channel.kit.Pair;
 import lnhub.protocol.channel.kit.Records;
 import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.signer.LocalNodeSigner;
+import lnhub.protocol.signer.Rule;
+import lnhub.protocol.signer.SignerAnswer;
 import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.wire.ChannelMessage;
 import lnhub.protocol.wire.Message;
@@ -32,6 +35,8 @@ final class DrivenEnd {
     final List<String> output = new ArrayList<>();
     long wallClockAheadMs;
     boolean signerIsAway;
+    /** What the signer refuses, whatever its rules say. */
+    Predicate<SignerRequest> refused = _ -> false;
     boolean busy;
     ChannelDriver driver;
     private final Pair pair;
@@ -50,7 +55,7 @@ final class DrivenEnd {
     void crash() {
         end.crash();
         driver = new ChannelDriver(end.state(), Channel::decide, this::context, new LocalNodeSigner(end.node.key),
-                false);
+                end.node.validator.isPresent());
     }
 
     private Context context(ChannelPublicKeys keys) {
@@ -111,7 +116,7 @@ final class DrivenEnd {
                 case Action.AskSigner(List<SignerRequest> asked) -> {
                     log.add("ask " + names(asked));
                     requests.addAll(asked);
-                    driver.answered(end.state(), end.journal.signer().answer(asked));
+                    driver.answered(end.state(), asked.stream().map(this::answer).toList());
                 }
                 case Action.Run(List<Effect> due) -> due.forEach(this::perform);
                 case Action.Idle _ -> {
@@ -119,6 +124,11 @@ final class DrivenEnd {
                 }
             }
         }
+    }
+
+    private SignerAnswer answer(SignerRequest request) {
+        return refused.test(request) ? new SignerAnswer.Refused(Rule.KNOWN_CHANNEL, "no")
+                : end.journal.signer().answer(List.of(request)).getFirst();
     }
 
     private void perform(Effect effect) {

@@ -23,7 +23,6 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.RevokedHtlc;
-import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
@@ -280,9 +279,7 @@ public final class ChainEnd {
     }
 
     private List<Bytes> signed(Publication publication) {
-        Bytes signed = publication.coins() ? TestChain.signCoins(publication.transaction(), end.node.key,
-                coin -> amountSat(coin, publication)) : publication.transaction();
-        return publication.parent().map(parent -> List.of(parent, signed)).orElse(List.of(signed));
+        return end.node.signed(publication, coin -> amountSat(coin, publication));
     }
 
     /** The child of a mutual close spends what no block has yet. */
@@ -299,7 +296,7 @@ public final class ChainEnd {
 
     public void publish(List<Bytes> transactions) {
         boolean late = fault == ChainFault.LATE && lateUntil != Integer.MAX_VALUE && ledger.height() < lateUntil;
-        if (!mute && !late) {
+        if (!mute && !late && !transactions.isEmpty()) {
             transactions.forEach(transaction -> book.madeBy(ChainTransaction.parse(transaction).txid(), end.node));
             ledger.publish(transactions).ifPresent(refused -> book.refused(end.node, refused));
         }

@@ -4,17 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
+import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.Decision;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Link;
+import lnhub.protocol.channel.driver.Reservation;
 import lnhub.protocol.channel.driver.Signing;
 import lnhub.protocol.channel.fsm.Channel;
 import lnhub.protocol.channel.simulation.Fault;
+import lnhub.protocol.signer.KnownKeys;
 import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.signer.SignerAnswer;
+import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.units.ChannelRef;
 
 /** One incarnation of a channel, for tests of its decisions: decide, persist, sign, and only then run the effects. */
@@ -24,10 +29,12 @@ public final class Entity {
     public ChannelState state;
     public Link link = Link.DOWN;
     private long sequence;
+    private final KnownKeys keys = new KnownKeys(true);
+    private final Reservation reservation = new Reservation();
 
     Entity(Journal journal) {
         this(journal, Fault.NONE);
-        journal.signer().answer(Signing.requests(Signing.afterRecovery(state, false)));
+        ask(Signing.requests(Signing.afterRecovery(state, journal.node.validator.isPresent())));
     }
 
     public Entity(Journal journal, Fault fault) {
@@ -47,7 +54,31 @@ public final class Entity {
     }
 
     public Decision decide(Command command) {
-        return Channel.decide(state, command, link, journal.node.context(journal.ref));
+        return approved(context -> Channel.decide(state, command, link, context));
+    }
+
+    /** As the driver does, but a validating signer answers at once. */
+    private Decision approved(Function<Context, Decision> decide) {
+        if (journal.node.validator.isEmpty()) {
+            return decide.apply(journal.node.context(journal.ref));
+        }
+        keys.decided();
+        while (true) {
+            try {
+                return reservation.released(decide.apply(journal.node.context(journal.ref, keys)));
+            } catch (KnownKeys.Missing missing) {
+                ask(missing.requests);
+            }
+        }
+    }
+
+    private List<SignerAnswer> ask(List<SignerRequest> requests) {
+        List<SignerAnswer> answers = journal.signer().answer(requests);
+        for (int i = 0; i < requests.size(); i++) {
+            keys.learn(requests.get(i), answers.get(i));
+            reservation.learn(requests.get(i), answers.get(i));
+        }
+        return answers;
     }
 
     /** @return false when the journal has gone on without this incarnation: nothing of the decision may happen */
@@ -74,9 +105,9 @@ public final class Entity {
         List<Event> events = new ArrayList<>(committed.events());
         List<? extends Effect> effects = committed.effects();
         while (!Signing.requests(effects).isEmpty()) {
-            List<SignerAnswer> answers = journal.signer().answer(Signing.requests(effects));
+            List<SignerAnswer> answers = ask(Signing.requests(effects));
             effects = Signing.signed(effects, answers, new LocalNodeSigner(journal.node.key), (asked, signed) -> {
-                Decision next = Channel.signed(state, asked, signed, link, journal.node.context(journal.ref));
+                Decision next = approved(context -> Channel.signed(state, asked, signed, link, context));
                 assertThat(commit(next)).as("the signed transaction is stored").isTrue();
                 events.addAll(next.events());
                 return next.effects();

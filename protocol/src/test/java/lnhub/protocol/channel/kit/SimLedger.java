@@ -38,6 +38,9 @@ public final class SimLedger implements TestLedger {
     /** No block takes these, though the mempool has them: the miners know of a rival. */
     public Predicate<ChainTransaction> keptOut = _ -> false;
     private Set<Bytes32> pins = Set.of();
+    /** Run after each block, and each time that blocks are undone. */
+    final List<Runnable> followers = new ArrayList<>();
+    private final Set<Bytes32> everConfirmed = new HashSet<>();
 
     /** @param height of the first block, which holds everything that is paid out */
     public SimLedger(int height) {
@@ -72,11 +75,28 @@ public final class SimLedger implements TestLedger {
 
     /** An output that was confirmed long ago. */
     public void add(OutPoint outPoint, Bytes scriptPubkey, long amountSat) {
+        everConfirmed.add(outPoint.txid());
         blocks.forEach(block -> block.after().add(outPoint, new TransactionOutput(amountSat, scriptPubkey), 1));
     }
 
     private TestChain tip() {
         return blocks.getLast().after();
+    }
+
+    List<ChainTransaction> transactions(int height) {
+        return blocks.get(height - base).transactions().stream().map(SimMempool.Entry::parsed).toList();
+    }
+
+    /** If a block has it unspent, or the mempool has its transaction. */
+    Optional<TransactionOutput> output(OutPoint outPoint) {
+        return tip().output(outPoint).or(() -> mempool.entries().stream()
+                .filter(entry -> entry.txid().equals(outPoint.txid())).findFirst()
+                .map(entry -> entry.parsed().outputs().get(outPoint.index())));
+    }
+
+    /** In this branch or another. */
+    boolean wasConfirmed(OutPoint outPoint) {
+        return everConfirmed.contains(outPoint.txid());
     }
 
     /** Of a package that is refused the parent may stay, if it pays enough alone. */
@@ -199,6 +219,8 @@ public final class SimLedger implements TestLedger {
         mined.forEach(entry -> after.apply(entry.raw(), height));
         mempool.keep(left);
         blocks.add(new MinedBlock(hash(height, branch), mined, after));
+        mined.forEach(entry -> everConfirmed.add(entry.txid()));
+        followers.forEach(Runnable::run);
         return mined.stream().map(SimMempool.Entry::raw).toList();
     }
 
@@ -216,6 +238,7 @@ public final class SimLedger implements TestLedger {
         for (int i = 0; i < count; i++) {
             again.addAll(0, blocks.removeLast().transactions().stream().map(SimMempool.Entry::raw).toList());
         }
+        followers.forEach(Runnable::run);
         mempool.entries().forEach(entry -> again.add(entry.raw()));
         mempool.keep(List.of());
         // A zero-fee commitment comes back with its child.

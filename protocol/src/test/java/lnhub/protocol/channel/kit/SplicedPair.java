@@ -20,7 +20,6 @@ import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.splicing.SplicePlan;
 import lnhub.protocol.channel.splicing.SpliceRules;
 import lnhub.protocol.claims.ChainTransaction;
-import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.interactivetx.Contribution;
 import lnhub.protocol.interactivetx.Owner;
 import lnhub.protocol.interactivetx.SharedTransaction;
@@ -111,7 +110,8 @@ public final class SplicedPair {
             SharedTransaction splice = preparing.orElseThrow();
             preparing = Optional.empty();
             chain.tell(new Command.SplicePrepared(splice.sharedOutPoint().txid(),
-                    splice.walletWitnesses(TestChain.signCoins(splice.forWallet(), end.node.key, book()::paidSat))));
+                    splice.inputsOf(Owner.LOCAL).isEmpty() ? List.of() : splice.walletWitnesses(
+                            end.node.signCoins(splice.forWallet(), Optional.empty(), book()::paidSat).orElseThrow())));
         }
 
         /** From one new UTXO, with change. */

@@ -18,8 +18,9 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes32;
 
 /**
- * The signer of one channel, with a memory of its own that outlives the channel's crashes. It fails the test for each
- * request that a validating signer would have to refuse, and for one that the journal does not explain yet.
+ * The signer of one channel, with a memory of its own that outlives the channel's crashes. It fails the test for a
+ * request that the journal does not explain yet, and for one that could cost the channel's funds. Where the node has a
+ * {@link ValidatingSigner}, that decides next.
  */
 public final class StrictSigner {
     private final Journal journal;
@@ -40,8 +41,15 @@ public final class StrictSigner {
     }
 
     public List<SignerAnswer> answer(List<SignerRequest> requests) {
+        return answer(requests, false);
+    }
+
+    /** @param replaced whether another incarnation has the channel by now */
+    public List<SignerAnswer> answer(List<SignerRequest> requests, boolean replaced) {
         requests.forEach(this::check);
-        return journal.node.signer(journal.ref).answer(requests);
+        return requests.stream().map(request -> journal.node.validator
+                .<SignerAnswer>flatMap(validator -> validator.decide(journal, request, replaced))
+                .orElseGet(() -> journal.node.signer(journal.ref).answer(List.of(request)).getFirst())).toList();
     }
 
     private void check(SignerRequest request) {

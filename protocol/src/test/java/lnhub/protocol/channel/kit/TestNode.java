@@ -8,12 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
 import lnhub.protocol.channel.HtlcRoom;
+import lnhub.protocol.channel.Publication;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FullBlocks;
+import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.crypto.PrivateKey;
@@ -25,7 +31,9 @@ import lnhub.protocol.onion.PeelResult;
 import lnhub.protocol.onion.RouteBlinding;
 import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.signer.LocalChannelSigner;
+import lnhub.protocol.signer.WalletRequest;
 import lnhub.protocol.transactions.ChannelKeys;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
@@ -91,6 +99,8 @@ public final class TestNode {
     public HtlcRoom room = HtlcRoom.AMPLE;
     /** For all its channels, in place of those of its seed. */
     public Optional<ChannelKeys> otherKeys = Optional.empty();
+    /** Empty: it holds its keys itself. */
+    public Optional<ValidatingSigner> validator = Optional.empty();
     public long nowMs = 1_700_000_000_000L;
 
     private record Seen(ChannelRef incoming, long htlcId) {
@@ -140,6 +150,27 @@ public final class TestNode {
         return Bytes.fromHex("0014" + Bytes.wrap(Hashes.hash160(id.toArray())));
     }
 
+    /** Signs each input that has no witness yet. Empty if the validating signer refuses. */
+    public Optional<Bytes> signCoins(Bytes transaction, Optional<Bytes> parent, ToLongFunction<OutPoint> amounts) {
+        Bytes signed = TestChain.signCoins(transaction, key, amounts);
+        return Optional.of(signed).filter(_ -> validator.stream().allMatch(signer -> {
+            ChainTransaction before = ChainTransaction.parse(transaction);
+            List<ChainTransaction.Input> after = ChainTransaction.parse(signed).inputs();
+            return signer.grants(new WalletRequest.SignTransaction(before.unsigned(), IntStream.range(0, after.size())
+                    .filter(index -> before.inputs().get(index).witness().size() < after.get(index).witness().size())
+                    .mapToObj(index -> new WalletRequest.OwnInput(index,
+                            amounts.applyAsLong(after.get(index).outPoint()), new WalletRequest.KeyPath(0, 0, false)))
+                    .toList(), List.of(), parent));
+        }));
+    }
+
+    /** What is handed to the mempool for it: nothing if the validating signer refuses. */
+    public List<Bytes> signed(Publication claim, ToLongFunction<OutPoint> amounts) {
+        return (claim.coins() ? signCoins(claim.transaction(), claim.parent(), amounts)
+                : Optional.of(claim.transaction())).stream()
+                .flatMap(signed -> Stream.concat(claim.parent().stream(), Stream.of(signed))).toList();
+    }
+
     /** Empty: where the channel closes to. */
     public Optional<Bytes> walletScript = Optional.empty();
     /** Whether the wallet does not say where it is paid. */
@@ -155,6 +186,10 @@ public final class TestNode {
                 CHAIN, policy, keys, new Key(), relay,
                 walletIsSilent ? Optional.empty() : walletScript.or(() -> Optional.of(closeScript(ref))),
                 cltvExpiryDelta, room, capabilities);
+    }
+
+    Context.Feerates feerates() {
+        return new Fees();
     }
 
     /** One estimate for six blocks to a week, unless that for a day is another one. */

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lnhub.protocol.channel.kit.SignerMode;
 
 /**
  * What happens to a hub whose channels end on chain. Times are blocks from the start, feerates sat/vB. Unless a channel
@@ -42,6 +43,12 @@ public final class Scenario {
     int toSelfDelay = DAY;
     int crashesPerMille;
     long seed;
+    SignerMode signer = SignerMode.NONE;
+
+    public Scenario signedWith(SignerMode mode) {
+        signer = mode;
+        return this;
+    }
 
     Scenario wallet(int count, long sat) {
         utxos.addAll(Collections.nCopies(count, sat));

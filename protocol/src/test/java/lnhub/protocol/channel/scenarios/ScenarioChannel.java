@@ -282,6 +282,14 @@ public final class ScenarioChannel {
                 .mapToObj(plan.htlcs::get).toList();
     }
 
+    /** The hub's HTLCs that the peer has taken for good. */
+    long paidSat() {
+        ChainTransaction closed = closedBy().orElseThrow().transaction();
+        return IntStream.range(0, closed.outputs().size()).filter(output -> !isHubs(closed.outPoint(output)))
+                .mapToLong(output -> closed.outputs().get(output).amountSat())
+                .filter(sat -> amounts.contains(sat) && !planned(sat * 1000).incoming()).sum();
+    }
+
     /** Those that the hub has, but took only when the peer could have: a peer that outbids it would have them. */
     List<ChannelPlan.Htlc> wonLate() {
         List<ChannelPlan.Htlc> late = new ArrayList<>();

@@ -26,7 +26,9 @@ import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.channel.Publication;
 import lnhub.protocol.channel.kit.CoinSpend;
 import lnhub.protocol.channel.kit.Records;
+import lnhub.protocol.channel.kit.SignerMode;
 import lnhub.protocol.channel.kit.TestNode;
+import lnhub.protocol.channel.kit.ValidatingSigner;
 import lnhub.protocol.channel.simulation.SimChain;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.sweep.ChannelSweeps;
@@ -82,12 +84,24 @@ public final class ScenarioRun {
                 .anyMatch(input -> channels.stream().anyMatch(each -> each.pinnedUnseen.contains(input.outPoint())));
     }
 
+    /** The forwards have no incoming channel here, so the signer needs a budget for them as for payments. */
+    private void adopt() {
+        long offeredSat = channels.stream().flatMap(channel -> channel.hub.commitments().offered().htlcs().stream())
+                .mapToLong(htlc -> htlc.amountMsat() / 1000).sum();
+        ValidatingSigner signer = new ValidatingSigner(hub, scenario.signer,
+                channels.stream().map(channel -> channel.hub.state()).toList()).follow(chain.ledger, 0);
+        signer.limit("dailyBudgetSat", signer.policy().dailyBudgetSat() + offeredSat);
+    }
+
     public static ScenarioRun of(Scenario scenario, SweepFault fault) {
         return until(Scenario.NEVER, scenario, fault);
     }
 
     public static ScenarioRun until(int lastBlock, Scenario scenario, SweepFault fault) {
         ScenarioRun run = new ScenarioRun(scenario, fault);
+        if (scenario.signer != SignerMode.NONE) {
+            run.adopt();
+        }
         run.act();
         while (!run.hasEnded() && run.block() < Math.min(lastBlock, run.lastLockTime + ENDS_WITHIN)) {
             run.mine();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import lnhub.protocol.channel.kit.ValidatingSigner;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.sweep.SweepPromise;
 import lnhub.protocol.transactions.Interpreter;
@@ -71,7 +72,14 @@ public record SweepChecks(ScenarioRun run) {
         }
         assertThat(run.hasEnded()).as("promise 4: every channel has ended by block " + run.block()).isTrue();
         assertThat(run.chain.sweeper(run.hub).kept()).as("promise 4: UTXOs that are still kept").isEmpty();
+        run.hub.validator.ifPresent(this::checkAccounts);
         return this;
+    }
+
+    /** Fees beyond their budget count as spending. */
+    private void checkAccounts(ValidatingSigner signer) {
+        long paidSat = run.channels.stream().mapToLong(ScenarioChannel::paidSat).sum();
+        signer.checkAccounts(1000 * paidSat, 1000 * (paidSat + signer.claimFeesSpentSat()), 0);
     }
 
     long lostSat() {

@@ -98,6 +98,10 @@ final class ChainQuiescence {
                     + ", was paid " + node.receivedMsat + ", paid " + paid + ", fees and dust explain " + slack
                     + "\nrefused: " + chain.book.refusals);
         }
+        long smallMsat = simulation.payments.stream().filter(payment -> payment.route.contains(node))
+                .mapToLong(payment -> payment.offer.amountMsat()).filter(msat -> msat < LEFT_ALONE_SAT * 1000).sum();
+        node.keys.validator.ifPresent(signer ->
+                signer.checkAccounts(node.receivedMsat - gained - slack, paid + slack, smallMsat));
     }
 
     /** Off chain and on chain, the fees of its own claims not counted. */

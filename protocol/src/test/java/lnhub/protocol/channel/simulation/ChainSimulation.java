@@ -25,6 +25,7 @@ import lnhub.protocol.channel.kit.Ledgerbook;
 import lnhub.protocol.channel.kit.Onions;
 import lnhub.protocol.channel.kit.Records;
 import lnhub.protocol.channel.kit.Rogue;
+import lnhub.protocol.channel.kit.SignerMode;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.claims.ChainTransaction;
@@ -135,6 +136,14 @@ public class ChainSimulation extends Simulation {
         return node == villain && adversary == kind;
     }
 
+    @Override
+    void signWith(SignerMode signers) {
+        super.signWith(signers);
+        int lag = (int) (schedule.seed % 2);
+        nodes.forEach(node -> node.keys.validator.ifPresent(signer -> signer.follow(chain.ledger, lag)));
+    }
+
+    @Override
     public boolean isHonest(SimNode node) {
         return node != villain || adversary == Adversary.NONE;
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import lnhub.protocol.channel.Closed;
+import lnhub.protocol.channel.kit.SignerMode;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +44,7 @@ class ChainSimulationTest {
     private static ChainSimulation run(long seed, boolean printing) {
         ChainSimulation simulation = new ChainSimulation(new Schedule(seed, printing), SimChainFault.NONE);
         try {
+            simulation.signWith(SignerMode.of(seed));
             simulation.run();
             return simulation;
         } catch (AssertionError | RuntimeException broken) {

@@ -54,7 +54,7 @@ final class Host {
         this.node = node;
         this.entity = entity;
         this.driver = new ChannelDriver(entity.state, this::decide, keys -> node.keys.context(entity.ref(), keys),
-                new LocalNodeSigner(node.keys.key), false);
+                new LocalNodeSigner(node.keys.key), node.keys.validator.isPresent());
     }
 
     static Arrival told(Command command) {
@@ -164,7 +164,8 @@ final class Host {
     }
 
     private boolean ask(List<SignerRequest> requests) {
-        Supplier<List<SignerAnswer>> signer = () -> entity.journal.signer().answer(requests);
+        Supplier<List<SignerAnswer>> signer = () -> entity.journal.signer().answer(requests,
+                !isCurrent() || entity.isStale());
         if (!isCurrent() || !simulation.isSignerLate()) {
             driver.answered(entity.state, signer.get());
             return survives();

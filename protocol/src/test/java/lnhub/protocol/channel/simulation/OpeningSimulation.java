@@ -17,9 +17,11 @@ import lnhub.protocol.channel.kit.ChainedPair;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Ledgerbook;
 import lnhub.protocol.channel.kit.Pair;
+import lnhub.protocol.channel.kit.SignerMode;
 import lnhub.protocol.channel.kit.SimLedger;
 import lnhub.protocol.channel.kit.TestNode;
 import lnhub.protocol.channel.kit.TestWallet;
+import lnhub.protocol.channel.kit.ValidatingSigner;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.transactions.OutPoint;
@@ -48,10 +50,11 @@ final class OpeningSimulation {
     /** Those of Alice's that may pay for a channel. */
     final Deque<FeeInput> freeCoins = new ArrayDeque<>();
     private final ChainFault fault;
-    private final TestNode alice = new TestNode(0);
-    private final TestNode bob = new TestNode(1);
+    final TestNode alice = new TestNode(0);
+    final TestNode bob = new TestNode(1);
     private boolean connected = true;
     private boolean calm;
+    private boolean tight;
 
     /** @param fault of Alice's node */
     OpeningSimulation(Schedule schedule, ChainFault fault) {
@@ -67,17 +70,37 @@ final class OpeningSimulation {
         }
     }
 
+    /** Before it runs. */
+    void signWith(SignerMode mode) {
+        for (TestNode node : mode == SignerMode.NONE ? List.<TestNode>of() : List.of(alice, bob)) {
+            ValidatingSigner signer = new ValidatingSigner(node, mode, List.of()).follow(ledger, 0);
+            if (mode == SignerMode.TIGHT) {
+                signer.limit("dailyBudgetSat", schedule.pick(100_000, 400_000));
+            }
+        }
+        tight = mode == SignerMode.TIGHT;
+    }
+
     void run() {
         open();
         for (int steps = 5 + schedule.below(60); steps > 0; steps--) {
             schedule.nextStep();
             step();
+            if (tight && schedule.percent(4)) {
+                schedule.pick(List.of(alice, bob)).validator.orElseThrow().stop();
+            }
             openings.forEach(this::checkNo);
         }
         calm();
         openings.forEach(this::checkNo);
         openings.forEach(this::checkEnd);
         checkMoney();
+        long pushedSat = openings.stream().filter(opening -> opening.height().isPresent())
+                .mapToLong(opening -> opening.pushSat).sum();
+        long offeredSat = openings.stream().filter(opening -> opening.funding.isPresent())
+                .mapToLong(opening -> opening.pushSat).sum();
+        alice.validator.ifPresent(signer -> signer.checkAccounts(pushedSat * 1000, offeredSat * 1000, 0));
+        bob.validator.ifPresent(signer -> signer.checkAccounts(0, 0, 0));
     }
 
     private void step() {

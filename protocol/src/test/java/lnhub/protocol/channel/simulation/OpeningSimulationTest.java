@@ -10,6 +10,7 @@ import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Unfunded;
 import lnhub.protocol.channel.kit.ChainFault;
+import lnhub.protocol.channel.kit.SignerMode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +56,7 @@ class OpeningSimulationTest {
     private static List<String> run(long seed, boolean printing) {
         OpeningSimulation simulation = new OpeningSimulation(new Schedule(seed, printing), ChainFault.NONE);
         try {
+            simulation.signWith(SignerMode.of(seed));
             simulation.run();
             return simulation.openings.stream().map(OpeningSimulationTest::end).toList();
         } catch (AssertionError | RuntimeException broken) {

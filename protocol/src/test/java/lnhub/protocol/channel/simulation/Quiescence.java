@@ -176,6 +176,10 @@ final class Quiescence {
             Invariants.fail("conservation over the hub", node + " gained " + gained + " msat, earned " + earned
                     + ", was paid " + node.receivedMsat + ", paid " + paid);
         }
+        long deliveredMsat = node.entities.values().stream().map(entity -> ((Live) entity.state).funded())
+                .filter(funded -> !funded.deliveryScript().equals(node.keys.closeScript(funded.params().ref())))
+                .mapToLong(funded -> funded.commitments().localMsat()).sum();
+        node.keys.validator.ifPresent(signer -> signer.checkAccounts(paid, paid + deliveredMsat, 0));
     }
 
     private void concluded(Payment payment) {

@@ -18,7 +18,6 @@ import lnhub.protocol.channel.kit.TestSweeper;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.claims.FeeInput;
 import lnhub.protocol.claims.RevokedHtlc;
-import lnhub.protocol.claims.TestChain;
 import lnhub.protocol.transactions.FundingScript;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
@@ -150,9 +149,8 @@ public final class SimChain {
     }
 
     private List<Command> publish(TestNode node, Publication publication) {
-        Bytes signed = publication.coins() ? TestChain.signCoins(publication.transaction(), node.key, book::paidSat)
-                : publication.transaction();
-        return publish(node, publication.parent().map(parent -> List.of(parent, signed)).orElse(List.of(signed)));
+        List<Bytes> signed = node.signed(publication, book::paidSat);
+        return signed.isEmpty() ? List.of() : publish(node, signed);
     }
 
     public List<Command> publish(TestNode node, List<Bytes> transactions) {

@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import lnhub.protocol.signer.WalletRequest;
 import java.util.Set;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
@@ -64,6 +65,8 @@ final class SimOpening {
             case Effect.FindFunding find -> answers.add(() ->
                     alice.tell(new Command.FundingFound(world.ledger.isKnown(find.funding().txid()))));
             case Effect.ReleaseFunding release -> release();
+            case Effect.PublishTx(Bytes transaction) -> signIfFunding(transaction);
+            case Effect.PublishAgain(Bytes transaction) -> signIfFunding(transaction);
             case Effect.WatchFunding watch when watching.add(end) -> look(end).ifPresent(end.end::tell);
             case Effect.Answer(Effect.Outcome.FundingPublished yes) -> toldYes = true;
             case Effect.Answer(Effect.Outcome.Refused no) when end == alice -> toldNo = true;
@@ -77,12 +80,20 @@ final class SimOpening {
         }
         FeeInput coin = world.freeCoins.pop();
         long changeSat = coin.amountSat() - wanted.amountSat() - (long) wanted.feeratePerKw() * FUNDING_WEIGHT / 1000;
-        Bytes signed = CoinSpend.signed(coin, pair.alice.node, List.of(
-                new TransactionOutput(wanted.amountSat(), wanted.script()),
-                new TransactionOutput(changeSat, pair.alice.node.coinScript())));
+        TransactionOutput change = new TransactionOutput(changeSat, pair.alice.node.coinScript());
+        Bytes signed = CoinSpend.signed(coin, pair.alice.node,
+                List.of(new TransactionOutput(wanted.amountSat(), wanted.script()), change));
+        pair.alice.node.validator.ifPresent(signer -> signer.grants(new WalletRequest.Reserve(coin.outPoint(),
+                coin.amountSat() - wanted.amountSat() - changeSat, List.of(change))));
         locked = Optional.of(coin);
         funding = Optional.of(ChainTransaction.parse(signed));
         return new Command.FundingPrepared(signed, funding.get().outPoint(0));
+    }
+
+    /** A validating signer is asked only when the funding is published. */
+    private void signIfFunding(Bytes transaction) {
+        funding.filter(ours -> ours.raw().equals(transaction) && !world.ledger.isKnown(ours.txid())).ifPresent(ours ->
+                pair.alice.node.signCoins(ours.unsigned().encode(), Optional.empty(), world.book::paidSat));
     }
 
     /** The next attempt pays with the same coin. */

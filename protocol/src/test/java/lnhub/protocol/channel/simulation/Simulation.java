@@ -17,11 +17,15 @@ import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Link;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.fsm.Channel;
+import lnhub.protocol.channel.kit.CoinSpend;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Entity;
 import lnhub.protocol.channel.kit.Journal;
 import lnhub.protocol.channel.kit.Onions;
+import lnhub.protocol.channel.kit.Records;
+import lnhub.protocol.channel.kit.SignerMode;
 import lnhub.protocol.channel.kit.TestNode;
+import lnhub.protocol.channel.kit.ValidatingSigner;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wire.ChannelMessage;
@@ -65,6 +69,7 @@ class Simulation {
     private final int lateSignerPercent;
     private final Map<Entity, Host> hosts = new HashMap<>();
     boolean calm;
+    private SignerMode mode = SignerMode.NONE;
 
     Simulation(Schedule schedule, Fault fault) {
         this.schedule = schedule;
@@ -107,6 +112,23 @@ class Simulation {
         return Optional.ofNullable(byHash.get(hash)).map(payment -> Onions.preimage(payment.number));
     }
 
+    /** Before it runs. */
+    void signWith(SignerMode signers) {
+        mode = signers;
+        nodes.stream().filter(node -> mode != SignerMode.NONE && isHonest(node)).forEach(node -> {
+            ValidatingSigner signer = new ValidatingSigner(node.keys, mode,
+                    node.entities.values().stream().map(entity -> entity.state).toList());
+            if (mode == SignerMode.TIGHT) {
+                signer.limit("dailyBudgetSat", schedule.pick(0, 30_000, 600_000))
+                        .limit("maxInFlightSat", schedule.pick(6_000, 50_000, 500_000));
+            }
+        });
+    }
+
+    public boolean isHonest(SimNode node) {
+        return true;
+    }
+
     /** Runs the whole schedule. @throws AssertionError when an invariant is broken */
     void run() {
         Quiescence quiescence = new Quiescence(this);
@@ -119,6 +141,9 @@ class Simulation {
         for (int i = 0; i < steps; i++) {
             schedule.nextStep();
             step();
+            if (mode == SignerMode.TIGHT && i == steps / 4) {
+                schedule.pick(nodes).keys.validator.ifPresent(ValidatingSigner::stop);
+            }
             nodes.forEach(node -> node.entities.values().forEach(entity ->
                     Invariants.bounded(entity, payments.size())));
         }
@@ -170,8 +195,14 @@ class Simulation {
             case 5 -> handle(node, entity, new Command.ChangeFeerate(FEERATES[schedule.below(FEERATES.length)]));
             case 6 -> rarely(50, this::block);
             case 7, 8 -> rarely(sleepers.isEmpty() ? 0 : 100, sleepers::wakeAny);
-            default -> rarely(closes.percent(), () -> handle(node, entity, closes.order(entity.state)));
+            default -> rarely(mode == SignerMode.TIGHT ? 30 : closes.percent(), () -> close(node, entity));
         }
+    }
+
+    private void close(SimNode node, Entity entity) {
+        Command.Close order = closes.order(entity.state);
+        handle(node, entity, mode != SignerMode.TIGHT || schedule.percent(30) ? order
+                : Records.with(order, "deliveryScript", Optional.of(CoinSpend.toStranger(0).scriptPubkey())));
     }
 
     private void rarely(int chance, Runnable action) {
@@ -401,6 +432,12 @@ class Simulation {
         switch (effect) {
             case Effect.Send send -> send(node, entity, send.message());
             case Effect.SendBinding send -> send(node, entity, send.message());
+            // The signer has judged whether it may refuse.
+            case Effect.Disconnect(String reason) when reason.contains("cannot sign") -> {
+                if (host(node, entity).uses(cableOf(node, entity.ref()).number)) {
+                    unplug(cableOf(node, entity.ref()));
+                }
+            }
             case Effect.Disconnect disconnect -> disconnects(node, entity, disconnect.reason());
             case Effect.RequestSign _ when cableOf(node, entity.ref()).late.get(entity.ref()) == entity ->
                     host(node, entity).add(Host.told(new Command.Sign()));

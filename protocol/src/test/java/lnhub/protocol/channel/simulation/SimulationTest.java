@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import lnhub.protocol.channel.kit.SignerMode;
 import lnhub.protocol.channel.simulation.Simulation.Situation;
 import lnhub.protocol.transactions.CommitmentFormat;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,7 @@ class SimulationTest {
     private static Simulation run(long seed, boolean printing) {
         Simulation simulation = new Simulation(new Schedule(seed, printing), Fault.NONE);
         try {
+            simulation.signWith(SignerMode.of(seed));
             simulation.run();
             return simulation;
         } catch (AssertionError | RuntimeException broken) {

@@ -14,7 +14,9 @@ import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Funded;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.RevokedQueue;
+import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.kit.ChainedPair;
+import lnhub.protocol.channel.kit.CoinSpend;
 import lnhub.protocol.channel.kit.Expect;
 import lnhub.protocol.channel.kit.Ledgerbook;
 import lnhub.protocol.channel.kit.Records;
@@ -22,7 +24,9 @@ import lnhub.protocol.channel.kit.Rogue;
 import lnhub.protocol.channel.kit.SplicedPair;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.transactions.Truc;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 
 /** Ends the channel of a {@link SpliceSimulation}, in whatever state it is, and checks who has got what on chain. */
@@ -137,6 +141,8 @@ final class SpliceEnding {
             return;
         }
         Breach breach = first.get();
+        cheater.end.node.validator = Optional.empty();
+        long offeredSat = victim.end.commitments().offered().htlcs().stream().mapToLong(Htlc::amountMsat).sum() / 1000;
         if (schedule.percent(25)) {
             loseRevokedHtlcs(victim);
         }
@@ -154,6 +160,7 @@ final class SpliceEnding {
             }
         }
         punish(victim, breach);
+        checkAccounts(victim, offeredSat);
     }
 
     /** As after a restore of its table: the HTLC outputs of the breach can be punished only at their second stage. */
@@ -251,10 +258,29 @@ final class SpliceEnding {
             long spliceFeesSat = book.chain().stream().map(Ledgerbook.Mined::transaction)
                     .filter(splice -> channel.initiators.get(splice.txid()) == side).mapToLong(book::feeSat).sum();
             long anchorsSat = book.spentSat(side.end.node, close, ANCHOR_SAT);
+            checkAccounts(side, 0);
             assertThat(walletSat(side) - beganSat.get(side) - anchorsSat).as("what " + side.end.node + " has got")
                     .isEqualTo(ChainedPair.CAPACITY_SAT / 2 + simulation.paidSat(channel.peerOf(side))
-                            - simulation.paidSat(side) - spliceFeesSat - (side == channel.alice ? closeFeeSat : 0));
+                            - simulation.paidSat(side) - splicedAwaySat(side) - spliceFeesSat
+                            - (side == channel.alice ? closeFeeSat : 0));
         }
+    }
+
+    /** @param returnedSat what a penalty may have taken back of its payments */
+    private void checkAccounts(SplicedPair.Side side, long returnedSat) {
+        long paidSat = simulation.paidSat(side);
+        side.end.node.validator.ifPresent(signer -> signer.checkAccounts(
+                1000 * (paidSat - returnedSat + splicedAwaySat(side)),
+                1000 * (paidSat + simulation.orderedAwaySat.getOrDefault(side, 0L)), 0));
+    }
+
+    /** What the side's confirmed splices have paid to a stranger. */
+    private long splicedAwaySat(SplicedPair.Side side) {
+        Bytes stranger = CoinSpend.toStranger(0).scriptPubkey();
+        return book.chain().stream().map(Ledgerbook.Mined::transaction)
+                .filter(splice -> channel.initiators.get(splice.txid()) == side)
+                .flatMap(splice -> splice.outputs().stream()).filter(output -> output.scriptPubkey().equals(stranger))
+                .mapToLong(TransactionOutput::amountSat).sum();
     }
 
     private void note(String ending) {

@@ -18,12 +18,16 @@ import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.channel.commitment.Settlement;
 import lnhub.protocol.channel.kit.ChainedPair;
+import lnhub.protocol.channel.kit.CoinSpend;
 import lnhub.protocol.channel.kit.End;
 import lnhub.protocol.channel.kit.Onions;
+import lnhub.protocol.channel.kit.SignerMode;
 import lnhub.protocol.channel.kit.SpliceCheater;
 import lnhub.protocol.channel.kit.SplicedPair;
 import lnhub.protocol.channel.kit.TestNode;
+import lnhub.protocol.channel.kit.ValidatingSigner;
 import lnhub.protocol.channel.limits.ChannelPolicy;
+import lnhub.protocol.channel.splicing.SplicePlan;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.transactions.CommitmentFormat;
@@ -42,6 +46,8 @@ final class SpliceSimulation {
     private static final int MOST_STEPS = 600;
     private static final int MOST_BLOCKS = 40;
     private static final int EXPIRY_BLOCKS = 80;
+    /** More than a side pays in any run. */
+    private static final long OWN_PAYMENTS_SAT = 50_000_000;
     /** A rival is mined only by a reorganisation that is shallower than minimum-depth: the manual's table of risks. */
     private static final int SHALLOW_BLOCKS = ChannelPolicy.DEFAULT.minimumDepth() - 1;
 
@@ -50,6 +56,9 @@ final class SpliceSimulation {
     final SpliceInvariants invariants;
     /** What has happened in this run, so that a test can tell that its seeds reach each case. */
     final Set<String> seen = new TreeSet<>();
+    /** In splice-outs to a stranger, which a signer charges also if they never confirm. */
+    final Map<SplicedPair.Side, Long> orderedAwaySat = new HashMap<>();
+
     private final SpliceFault fault;
     private final Map<Bytes32, Long> amountsSat = new HashMap<>();
     private final List<Runnable> held = new ArrayList<>();
@@ -59,6 +68,7 @@ final class SpliceSimulation {
     private final List<SpliceCheater> aborted = new ArrayList<>();
     private boolean connected = true;
     private boolean holds = true;
+    private boolean tight;
     /** Up to this height blocks are mined again that a deep reorganisation has removed. */
     private int deeplyUndoneUntil;
     private int highest = TestNode.HEIGHT;
@@ -82,6 +92,18 @@ final class SpliceSimulation {
         }
     }
 
+    /** Before it runs. */
+    void signWith(SignerMode mode) {
+        tight = mode == SignerMode.TIGHT;
+        for (SplicedPair.Side side : channel.sides()) {
+            if (mode != SignerMode.NONE && !aborter.equals(Optional.of(side))) {
+                new ValidatingSigner(side.end.node, mode, List.of(side.end.state()))
+                        .limit("dailyBudgetSat", tight ? schedule.pick(100_000, 1_500_000) : OWN_PAYMENTS_SAT)
+                        .follow(channel.ledger, side == channel.alice ? (int) (schedule.seed % 3) : 0);
+            }
+        }
+    }
+
     void run() {
         SpliceEnding ending = new SpliceEnding(this);
         int least = 40 + schedule.below(MOST_STEPS / 2);
@@ -91,6 +113,9 @@ final class SpliceSimulation {
             step(schedule.pick(channel.sides()));
             channel.sides().forEach(side -> side.chain.react());
             channel.sides().forEach(fault::steps);
+            if (tight && steps == least / 2) {
+                schedule.pick(channel.sides()).end.node.validator.ifPresent(ValidatingSigner::stop);
+            }
             invariants.check();
         }
         ending.run();
@@ -258,6 +283,9 @@ final class SpliceSimulation {
             side.bump();
         } else if (amountSat > 0) {
             side.spliceIn(amountSat);
+        } else if (tight) {
+            orderedAwaySat.merge(side, -amountSat, Long::sum);
+            side.ask(false, SplicedPair.FEERATE, SplicePlan.out(CoinSpend.toStranger(-amountSat), SplicedPair.FEERATE));
         } else {
             side.spliceOut(-amountSat);
         }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import lnhub.protocol.channel.kit.SignerMode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -54,6 +55,7 @@ class SpliceSimulationTest {
     private static Set<String> run(long seed, SpliceFault fault, boolean printing) {
         SpliceSimulation simulation = new SpliceSimulation(new Schedule(seed, printing), fault);
         try {
+            simulation.signWith(fault == SpliceFault.NONE ? SignerMode.of(seed) : SignerMode.NONE);
             simulation.run();
             return simulation.seen;
         } catch (AssertionError | RuntimeException broken) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.function.LongConsumer;
+import lnhub.protocol.channel.kit.SignerMode;
 import lnhub.protocol.channel.scenarios.RandomScenarios;
 import lnhub.protocol.channel.scenarios.ScenarioRun;
 import lnhub.protocol.channel.scenarios.SweepChecks;
@@ -77,12 +78,13 @@ class SweepSimulationTest {
 
     private static void inside(long seed, CommitmentFormat format, SweepFault fault) {
         RandomScenarios drawn = RandomScenarios.inside(seed, format);
-        new SweepChecks(ScenarioRun.of(drawn.scenario(), fault)).always().promise(drawn.rate);
+        SignerMode mode = fault == SweepFault.NONE ? SignerMode.of(seed) : SignerMode.NONE;
+        new SweepChecks(ScenarioRun.of(drawn.scenario().signedWith(mode), fault)).always().promise(drawn.rate);
     }
 
     private static LongConsumer outside(CommitmentFormat format) {
-        return seed -> new SweepChecks(ScenarioRun.of(RandomScenarios.outside(seed, format).scenario(),
-                SweepFault.NONE)).always();
+        return seed -> new SweepChecks(ScenarioRun.of(RandomScenarios.outside(seed, format).scenario()
+                .signedWith(SignerMode.of(seed)), SweepFault.NONE)).always();
     }
 
     private static void run(long first, int count, LongConsumer check) {

@@ -48,6 +48,7 @@ public record Topology(int nodes, List<Edge> edges) {
         private Pair open() {
             Pair pair = new Pair(new TestNode(funder), new TestNode(fundee), index);
             pair.announced = false;
+            pair.features = index < 2 ? pair.features : pair.features.withoutUpfrontShutdown();
             List.of(pair.alice, pair.bob).forEach(end -> end.node.policy = TestNode.shortDelay());
             return pair.opened(format, capacitySat, pushMsat);
         }
