@@ -19,6 +19,7 @@ import lnhub.node.wallet.WalletSigner;
 import lnhub.protocol.crypto.NodeSeed;
 import lnhub.protocol.signer.HubKeys;
 import lnhub.protocol.signer.NodeKeys;
+import lnhub.protocol.wallet.WalletAccounts;
 
 /**
  * The keys with which a process starts: from the seed, or from {@value HubKeysFile#NAME} if the node has a validating
@@ -50,7 +51,8 @@ record ProcessKeys(HubKeys hub, Signers signers) {
     WalletSigner wallet() {
         return switch (signers) {
             case Signers.Local(NodeKeys keys) -> WalletSigner.local(keys.seed(), keys.mainnet());
-            case Signers.Remote(RemoteSigner signer) -> WalletSigner.remote(hub.wallet(), signer::ask);
+            case Signers.Remote(RemoteSigner signer) ->
+                    WalletSigner.remote(new WalletAccounts(hub.segwitXpub(), hub.taprootXpub()), signer::ask);
         };
     }
 

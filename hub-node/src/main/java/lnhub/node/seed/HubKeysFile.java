@@ -54,8 +54,8 @@ public final class HubKeysFile {
         values.put(NODE_KEY, encode(keys.nodeKey().unsafeArray()));
         values.put(SECRETS, encode(keys.secrets().key().unsafeArray()));
         values.put(SEED_ID, encode(keys.seedId().unsafeArray()));
-        values.put(WALLET, keys.wallet().segwitXpub());
-        values.put(TAPROOT, keys.wallet().taprootXpub());
+        values.put(WALLET, keys.segwitXpub());
+        values.put(TAPROOT, keys.taprootXpub());
         new TreeMap<>(keys.lndFamilies()).forEach((family, key) ->
                 values.put(FAMILY + family, encode(key.encode().unsafeArray())));
         keys.seedMade().ifPresent(day -> values.put(SEED_MADE, day.toString()));
@@ -95,7 +95,7 @@ public final class HubKeysFile {
         WalletAccounts wallet =
                 new WalletAccounts(value(values, WALLET, text -> text), value(values, TAPROOT, text -> text));
         return new HubKeys(nodeKey, new SecretMaster(value(values, SECRETS, text -> PrivateKey.wrap(decode(text)))),
-                seedId, wallet,
+                seedId, wallet.segwitXpub(), wallet.taprootXpub(),
                 Optional.of(SEED_MADE).filter(values::containsKey).map(name -> value(values, name, LocalDate::parse)),
                 families);
     }

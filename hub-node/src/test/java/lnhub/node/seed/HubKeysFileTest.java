@@ -16,6 +16,7 @@ import lnhub.protocol.signer.HubKeys;
 import lnhub.protocol.signer.NodeKeys;
 import lnhub.protocol.signer.ToolKeys;
 import lnhub.protocol.units.Bytes;
+import lnhub.protocol.wallet.WalletAccounts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,10 +44,9 @@ class HubKeysFileTest {
         HubKeysFile.write(folder, keys);
 
         HubKeys read = HubKeysFile.read(folder, true);
-        assertThat(read.wallet().segwitXpub()).isEqualTo(keys.wallet().segwitXpub());
-        assertThat(read.wallet().taprootXpub()).isEqualTo(keys.wallet().taprootXpub());
-        assertThat(read.isFromLnd()).isFalse();
-        assertThat(read.seedMade()).isEmpty();
+        assertThat(read).isEqualTo(keys);
+        assertThat(read.segwitXpub()).isEqualTo(WalletAccounts.of(SEED, true).segwitXpub());
+        assertThat(read.taprootXpub()).isEqualTo(WalletAccounts.of(SEED, true).taprootXpub());
         assertThat(read.nodeKey()).isEqualTo(SEED.nodeKey());
         assertThat(read.secret("offers")).isEqualTo(SEED.secret("offers"));
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));

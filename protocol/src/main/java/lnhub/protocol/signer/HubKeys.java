@@ -11,7 +11,7 @@ import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.SecretMaster;
 import lnhub.protocol.units.Bytes32;
-import lnhub.protocol.wallet.WalletAccounts;
+import org.bitcoinj.base.BitcoinNetwork;
 
 /**
  * The keys that a hub process needs for itself. No key of a channel or of the wallet follows from them, so they are all
@@ -22,7 +22,7 @@ import lnhub.protocol.wallet.WalletAccounts;
  * @param seedMade    no coin of the wallet is older
  * @param lndFamilies exactly {@link ToolKeys#FAMILIES} for a node from lnd, else empty
  */
-public record HubKeys(PrivateKey nodeKey, SecretMaster secrets, PublicKey seedId, WalletAccounts wallet,
+public record HubKeys(PrivateKey nodeKey, SecretMaster secrets, PublicKey seedId, String segwitXpub, String taprootXpub,
         Optional<LocalDate> seedMade, Map<Integer, LndRootKey.Family> lndFamilies) {
 
     public HubKeys {
@@ -37,8 +37,10 @@ public record HubKeys(PrivateKey nodeKey, SecretMaster secrets, PublicKey seedId
         Map<Integer, LndRootKey.Family> families = keys.lnd().map(root -> ToolKeys.FAMILIES.stream()
                 .collect(Collectors.toMap(family -> family, family -> root.family(keys.mainnet(), family))))
                 .orElse(Map.of());
-        return new HubKeys(keys.nodeKey(), seed.secretMaster(), seed.id(), WalletAccounts.of(seed, keys.mainnet()),
-                seedMade, families);
+        BitcoinNetwork network = keys.mainnet() ? BitcoinNetwork.MAINNET : BitcoinNetwork.TESTNET;
+        return new HubKeys(keys.nodeKey(), seed.secretMaster(), seed.id(),
+                seed.walletAccount(keys.mainnet()).serializePubB58(network),
+                seed.taprootAccount(keys.mainnet()).serializePubB58(network), seedMade, families);
     }
 
     /** The same as {@link NodeSeed#secret}. */
