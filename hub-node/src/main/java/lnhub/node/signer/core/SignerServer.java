@@ -50,7 +50,7 @@ public final class SignerServer implements AutoCloseable {
         this.core = core;
         this.server = NettyServerBuilder.forAddress(address).sslContext(tls.forServer()).directExecutor()
                 .maxInboundMessageSize(Wire.MAX_MESSAGE_BYTES).maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
-                .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS).flowControlWindow(Wire.FLOW_CONTROL_BYTES)
                 .addService(ServerServiceDefinition.builder(Wire.SERVICE).addMethod(Wire.CALLS, this::openStream)
                         .addMethod(Wire.OPERATE, this::openOperatorCall).build())
                 .build().start();

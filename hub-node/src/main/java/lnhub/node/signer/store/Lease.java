@@ -16,9 +16,13 @@ public final class Lease {
     /** A standby takes over when the version has not changed for so long. */
     public static final Duration TIMEOUT = Duration.ofSeconds(3);
     static final long NOBODY = 0;
-    /** A holder that froze in a transaction has the row locked. */
+    /** At another version it breaks NOT NULL, so that the commit which is sent along with it does not run. */
+    private static final String FENCE = "UPDATE signer_lease SET version = CASE WHEN version = ? THEN version + 1 END";
+    private static final String NOT_NULL_VIOLATION = "23502";
+    /** A holder that froze in a transaction may have rows locked. */
     private static final String END_WRITERS = "SELECT pg_terminate_backend(pid) FROM pg_locks"
-            + " WHERE relation = 'signer_lease'::regclass AND mode = 'RowExclusiveLock' AND granted"
+            + " WHERE relation IN ('signer_lease'::regclass, 'signer_revoked_htlcs'::regclass)"
+            + " AND mode = 'RowExclusiveLock' AND granted"
             + " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
             + " AND pid <> pg_backend_pid()";
 
@@ -67,19 +71,21 @@ public final class Lease {
     }
 
     /**
-     * The first statement of each transaction.
+     * Each transaction needs this before its {@link #commit}.
      *
      * @return the version that it will have
      */
-    long fence(Session session) throws SQLException {
-        if (!raise(session, holder)) {
-            throw new SQLException("another signer has taken over");
-        }
+    long fence(Session session) {
+        session.defer(FENCE, version);
         return version + 1;
     }
 
     void commit(Session session) throws SQLException {
-        session.commit();
+        try {
+            session.commit();
+        } catch (SQLException e) {
+            throw NOT_NULL_VIOLATION.equals(e.getSQLState()) ? new SQLException("another signer has taken over", e) : e;
+        }
         version++;
         changedAt = nanos.getAsLong();
     }

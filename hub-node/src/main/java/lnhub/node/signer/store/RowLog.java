@@ -57,7 +57,7 @@ final class RowLog {
         return List.copyOf(current.values());
     }
 
-    void append(Session session, long version, List<Row> changed) throws SQLException {
+    void append(Session session, long version, List<Row> changed) {
         if (!snapshotting && bytes > Math.max(minBytes, GROWTH * snapshotBytes)) {
             snapshotting = true;
             snapshotVersion = version;
@@ -75,7 +75,7 @@ final class RowLog {
         }
         if (!rows.isEmpty()) {
             byte[] data = LogRecord.CODEC.encode(new LogRecord(List.copyOf(rows.values())));
-            session.update("INSERT INTO signer_log (version, data) VALUES (?, ?)", version, data);
+            session.defer("INSERT INTO signer_log (version, data) VALUES (?, ?)", version, data);
             count(new Stored(version, data.length));
             snapshotBytes += appendsSnapshot ? data.length : 0;
         }
@@ -85,7 +85,7 @@ final class RowLog {
     }
 
     /** In order, so that a row is never left without the later one that deletes it. */
-    private void deleteOldest(Session session) throws SQLException {
+    private void deleteOldest(Session session) {
         long from = records.isEmpty() ? 0 : records.getFirst().version;
         long to = 0;
         for (int i = 0; i < DELETED_RECORDS_PER_COMMIT && hasSuperseded(); i++) {
@@ -93,7 +93,7 @@ final class RowLog {
             bytes -= oldest.bytes;
             to = oldest.version;
         }
-        session.update("DELETE FROM signer_log WHERE version BETWEEN ? AND ?", from, to);
+        session.defer("DELETE FROM signer_log WHERE version BETWEEN ? AND ?", from, to);
         snapshotting = hasSuperseded();
     }
 

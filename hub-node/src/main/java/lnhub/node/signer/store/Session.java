@@ -16,6 +16,8 @@ final class Session implements AutoCloseable {
     private final Database database;
     private final Connection connection;
     private final Map<String, PreparedStatement> prepared = new HashMap<>();
+    private final StringBuilder deferred = new StringBuilder();
+    private final List<Object> deferredParameters = new ArrayList<>();
 
     interface RowReader<T> {
         T read(ResultSet row) throws SQLException;
@@ -42,6 +44,20 @@ final class Session implements AutoCloseable {
         return prepare(sql, parameters).executeUpdate();
     }
 
+    /** Once for each set of parameters, in one round trip. */
+    void updateEach(String sql, List<Object[]> parameters) throws SQLException {
+        for (Object[] each : parameters) {
+            prepare(sql, each).addBatch();
+        }
+        prepare(sql).executeBatch();
+    }
+
+    /** It is sent together with the commit, since each answer waits for the round trips. */
+    void defer(String sql, Object... parameters) {
+        deferred.append(sql).append("; ");
+        deferredParameters.addAll(List.of(parameters));
+    }
+
     /** Ends the transaction, which must have changed nothing. */
     <T> List<T> query(RowReader<T> reader, String sql, Object... parameters) throws SQLException {
         List<T> read = new ArrayList<>();
@@ -56,7 +72,10 @@ final class Session implements AutoCloseable {
 
     /** Returns when the transaction is on the disk. */
     void commit() throws SQLException {
-        connection.commit();
+        PreparedStatement last = prepare(deferred + "COMMIT", deferredParameters.toArray());
+        deferred.setLength(0);
+        deferredParameters.clear();
+        last.execute();
         if (!isPostgresql()) {
             // H2 has written its file by now, but has not flushed it.
             prepare("CHECKPOINT SYNC").execute();

@@ -96,28 +96,27 @@ public final class SignerStore implements AutoCloseable {
 
     /** All or nothing, and only while no other process has taken over. Without rows it just renews the lease. */
     public void commit(List<Row> rows) throws SQLException {
-        long version = lease.fence(writer);
         List<Row> logged = new ArrayList<>();
+        List<Object[]> revoked = new ArrayList<>();
+        List<Object[]> forgotten = new ArrayList<>();
         for (Row row : rows) {
-            if (row instanceof Row.RevokedHtlcs revoked) {
-                insert(revoked);
+            if (row instanceof Row.RevokedHtlcs(ChannelRef ref, List<RevokedHtlc> htlcs)) {
+                revoked.add(new Object[] {ref.value().toArray(),
+                    htlcs.stream().mapToLong(RevokedHtlc::firstNumber).min().orElse(0),
+                    htlcs.stream().mapToLong(RevokedHtlc::lastNumber).max().orElse(0),
+                    RevokedHtlc.encode(htlcs).unsafeArray()});
             } else {
                 logged.add(row);
             }
             if (row instanceof Row.Forgotten(ChannelRef ref)) {
-                writer.update("DELETE FROM signer_revoked_htlcs WHERE channel = ?", (Object) ref.value().toArray());
+                forgotten.add(new Object[] {ref.value().toArray()});
             }
         }
-        log.append(writer, version, logged);
+        writer.updateEach("INSERT INTO signer_revoked_htlcs (channel, first_number, last_number, data)"
+                + " VALUES (?, ?, ?, ?)", revoked);
+        writer.updateEach("DELETE FROM signer_revoked_htlcs WHERE channel = ?", forgotten);
+        log.append(writer, lease.fence(writer), logged);
         lease.commit(writer);
-    }
-
-    private void insert(Row.RevokedHtlcs revoked) throws SQLException {
-        writer.update("INSERT INTO signer_revoked_htlcs (channel, first_number, last_number, data) VALUES (?, ?, ?, ?)",
-                revoked.ref().value().toArray(),
-                revoked.htlcs().stream().mapToLong(RevokedHtlc::firstNumber).min().orElse(0),
-                revoked.htlcs().stream().mapToLong(RevokedHtlc::lastNumber).max().orElse(0),
-                RevokedHtlc.encode(revoked.htlcs()).unsafeArray());
     }
 
     /** The committed ones that were in this commitment of the peer's. Only a breach asks, so it connects anew. */

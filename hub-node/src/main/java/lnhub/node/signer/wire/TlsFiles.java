@@ -36,7 +36,7 @@ public record TlsFiles(Path ca, Path certificate, Path key) {
     public static ManagedChannel connect(InetSocketAddress signer, SslContext client, int maxReplyBytes) {
         return NettyChannelBuilder.forAddress(signer.getHostString(), signer.getPort()).sslContext(client)
                 .overrideAuthority(SERVER_NAME).maxInboundMessageSize(maxReplyBytes).disableRetry()
-                .proxyDetector(_ -> null).directExecutor().build();
+                .flowControlWindow(Wire.FLOW_CONTROL_BYTES).proxyDetector(_ -> null).directExecutor().build();
     }
 
     private SslContext build(Supplier<SslContextBuilder> identity) {

@@ -31,6 +31,8 @@ public final class Wire {
     /** A hub that has fewer calls unanswered than these, with fewer bytes, is never made to wait for a status. */
     public static final int MAX_OPEN_CALLS = 1_024;
     public static final int MAX_OPEN_BYTES = 16 << 20;
+    /** Fixed, or gRPC would tune it with pings between the calls. */
+    public static final int FLOW_CONTROL_BYTES = 1 << 20;
 
     /** It changes with every change to a message, so that nobody can forget to raise it. */
     private static final String VERSION = Hashes.sha256((CALL.shape() + REPLY.shape()).getBytes(StandardCharsets.UTF_8))

@@ -125,10 +125,13 @@ abstract class SignerStoreContract {
         }
         assertThat(count("signer_log")).isLessThan(6);
 
-        assertThatThrownBy(() -> former.commit(List.of(prepaid(2, 1)))).hasMessage("another signer has taken over");
-        assertThatThrownBy(() -> former.commit(List.of())).hasMessage("another signer has taken over");
         former.release();
+        assertThatThrownBy(() -> former.commit(List.of(prepaid(2, 1), new Row.RevokedHtlcs(CHANNEL,
+                List.of(htlc(1, 1)))))).hasMessage("another signer has taken over");
+        former.close();
+
         next.commit(List.of());
+        assertThat(next.revokedHtlcs(CHANNEL, 1)).isEmpty();
         assertThat(next.peek()).containsExactly(prepaid(1, 12));
     }
 

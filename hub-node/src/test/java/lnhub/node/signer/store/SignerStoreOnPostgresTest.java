@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The signer's store on PostgreSQL, whose commits by default do not wait for the disk here. */
 @Tag("ci")
-class PostgresStoreTest extends SignerStoreContract {
+class SignerStoreOnPostgresTest extends SignerStoreContract {
     private static EmbeddedPostgres postgres;
 
     @BeforeAll
@@ -49,7 +49,8 @@ class PostgresStoreTest extends SignerStoreContract {
         Lease frozen = new Lease(nanos::get);
         assertThat(open(frozen).tryAcquire()).isTrue();
         try (Session session = new Session(database)) {
-            session.update("INSERT INTO signer_log VALUES (?, 'no record')", frozen.fence(session));
+            session.update("UPDATE signer_lease SET version = version + 1");
+            session.update("INSERT INTO signer_log VALUES (2, 'no record')");
             session.update("INSERT INTO signer_revoked_htlcs VALUES ('', 0, 0, '')");
 
             SignerStore next = takeOver(open());

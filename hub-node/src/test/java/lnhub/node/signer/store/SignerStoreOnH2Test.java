@@ -6,7 +6,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The signer's store in a file. */
 @Tag("ci")
-class H2StoreTest extends SignerStoreContract {
+class SignerStoreOnH2Test extends SignerStoreContract {
     @TempDir
     Path folder;
 
