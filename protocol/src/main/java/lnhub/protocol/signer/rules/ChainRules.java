@@ -190,15 +190,14 @@ final class ChainRules {
 
     /** A channel that we may have funded is never given up: its funding can confirm at any time. */
     private void age(SignedChannel known) {
-        SignedFunding funding = known.funding();
+        // This very block may have the funding.
+        SignedFunding funding = known.funding().isBuried() ? known.funding() : draft.edit(known).funding();
         boolean neverFunded = !funding.isBuried() && !(known.params().funder() && funding.validated() >= 0)
                 && height - known.addedAtHeight() > FORGOTTEN_AFTER_BLOCKS;
         if (!neverFunded && known.spend().isEmpty()) {
             return;
         }
         ChannelDraft channel = draft.edit(known);
-        // This very block may have the funding.
-        neverFunded &= !channel.funding().isBuried();
         for (TrackedHtlc htlc : channel.htlcs()) {
             if (neverFunded || height > htlc.cltvExpiry() + UNCLAIMED_BLOCKS) {
                 channel.end(htlc, htlc.offered() && !htlc.isReserved());

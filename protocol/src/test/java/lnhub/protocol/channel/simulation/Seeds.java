@@ -7,7 +7,7 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /** Runs of consecutive seeds, on all cores: each is a world of its own. */
-final class Seeds {
+public final class Seeds {
     private static final int AT_ONCE = Runtime.getRuntime().availableProcessors();
 
     private Seeds() {
@@ -17,7 +17,7 @@ final class Seeds {
     }
 
     /** What each run gives, in the order of their seeds. The first one that fails, by that order, is thrown. */
-    static <T> List<T> run(long first, int count, LongFunction<T> run) {
+    public static <T> List<T> run(long first, int count, LongFunction<T> run) {
         List<Outcome<T>> outcomes = LongStream.range(first, first + count).parallel()
                 .mapToObj(seed -> outcome(run, seed)).toList();
         for (Outcome<T> outcome : outcomes) {
@@ -31,11 +31,11 @@ final class Seeds {
     }
 
     /** A run that failed, and how. */
-    record Failure(long seed, String message) {
+    public record Failure(long seed, String message) {
     }
 
     /** The first run that fails, by the order of their seeds; it runs a few more than are needed. */
-    static Optional<Failure> firstFailure(long first, int most, LongConsumer run) {
+    public static Optional<Failure> firstFailure(long first, int most, LongConsumer run) {
         for (long from = first; from < first + most; from += AT_ONCE) {
             Optional<Failure> failed = LongStream.range(from, Math.min(from + AT_ONCE, first + most)).parallel()
                     .mapToObj(seed -> failure(run, seed)).flatMap(Optional::stream).findFirst();
