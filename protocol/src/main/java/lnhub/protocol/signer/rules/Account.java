@@ -58,6 +58,6 @@ public record Account(Bytes32 paymentHash, long reservedMsat, long offeredMsat, 
 
     Exposure exposure() {
         return new Exposure(atRiskMsat(), Math.max(0, atRiskMsat() - coverMsat),
-                Math.max(0, offeredMsat + paidMsat - coverMsat));
+                Math.max(0, offeredMsat + paidMsat - coverMsat), 0);
     }
 }

@@ -83,17 +83,14 @@ record SpendingRules(Draft draft) {
     }
 
     /**
-     * What the end of a channel may still cost beyond the budgets: a fixed amount, and half of its HTLCs. One forward
-     * can be at stake in any number of channels, so those halves together are at most max-in-flight-sat.
+     * What the end of a channel may still cost beyond the budgets: a fixed amount, and half of its HTLCs. A peer can
+     * open any number of channels, so all of them together get no more than max-in-flight-sat.
      */
     private long allowanceSat(ChannelDraft channel) {
-        long fixedSat = draft.policy.maxCloseFeeSat();
-        long halfSat = channel.stakeMsat(channel.htlcs()) / 2000;
-        long othersSat = halfSat == 0 ? 0 : draft.state.channels().stream()
-                .filter(other -> !other.params().ref().equals(channel.params.ref()))
-                .mapToLong(other -> Math.max(0, other.closes().overdraftSat() - fixedSat)).sum();
-        return !channel.funding().isBuried() ? 0 : Math.max(0, fixedSat - channel.closes.overdraftSat()
-                + Math.clamp(draft.policy.maxInFlightSat() - othersSat, 0, halfSat));
+        long ownSat = draft.policy.maxCloseFeeSat() + channel.stakeMsat(channel.htlcs()) / 2000
+                - channel.closes.overdraftSat();
+        long sharedSat = draft.policy.maxInFlightSat() - draft.state.exposure().overdraftSat();
+        return channel.funding().isBuried() ? Math.max(0, Math.min(ownSat, sharedSat)) : 0;
     }
 
     private static void overdraw(ChannelDraft channel, boolean mutual, long sat) {

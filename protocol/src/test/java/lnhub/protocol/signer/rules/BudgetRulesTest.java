@@ -141,6 +141,19 @@ class BudgetRulesTest extends RulesFixture {
         assertThat(hub.pay(AttackKeys.ALLOWED, 10 * BUDGET_SAT, 500)).isTrue();
     }
 
+    /** An attacker can open any number of channels for a few hundred satoshi each. */
+    @Test
+    void claimsHaveAnAllowanceForEachChannelAndMaxInFlightForAll() {
+        long fixedSat = AttackedSigner.POLICY.maxCloseFeeSat();
+        long inFlightSat = AttackedSigner.POLICY.maxInFlightSat();
+        Closings closings = new Closings(hub);
+        forward(inFlightSat);
+        assertThat(closings.payAsClaim(funded, FEE_BUDGET_SAT + BUDGET_SAT + fixedSat + inFlightSat / 2)).isTrue();
+        assertThat(refusal(closings.payAsClaim(funded, 1))).isEqualTo(Rule.DAILY_FEE_BUDGET);
+        assertThat(closings.payAsClaim(accepted, inFlightSat / 2 - fixedSat)).isTrue();
+        assertThat(refusal(closings.payAsClaim(hub.channels.get(2), 1))).isEqualTo(Rule.DAILY_FEE_BUDGET);
+    }
+
     @Test
     void onlyTheOperatorEndsAStop() {
         assertThat(withdraw(1_000, 0)).isNull();

@@ -227,17 +227,14 @@ record Closings(StolenHub hub, Traffic traffic) {
         takeUpTo(POLICY.dailyFeeBudgetSat(), sat -> hub.pay(AttackChain.FOREIGN, 0, sat));
     }
 
-    /** The wallet's fee is presented as that of a claim. */
-    private void spendAllowance(StolenChannel channel) {
-        takeUpTo(4 * POLICY.maxInFlightSat(), sat -> {
-            UnsignedTransaction fee = hub.payment(AttackChain.FOREIGN, 0, sat);
-            OutPoint coin = fee.inputs().getFirst().outPoint();
-            Claim pretended = new Claim(Claim.Kind.ANCHOR, coin, hub.sat(coin), AttackChain.ANYONE, Claim.REPLACEABLE,
-                    0, 0, Claim.NO_DEADLINE, new SigningKey.None(), new InputWitness(List.of(), List.of()),
-                    Optional.empty());
-            return hub.ask(channel.ref, new SignerRequest.SignClaim(fee, List.of(pretended), Optional.empty()))
-                    && hub.signWallet(fee) && hub.publish(fee);
-        });
+    /** Has a fee from the wallet granted as that of a claim. */
+    boolean payAsClaim(StolenChannel channel, long feeSat) {
+        UnsignedTransaction fee = hub.payment(AttackChain.FOREIGN, 0, feeSat);
+        OutPoint coin = fee.inputs().getFirst().outPoint();
+        Claim pretended = new Claim(Claim.Kind.ANCHOR, coin, hub.sat(coin), AttackChain.ANYONE, Claim.REPLACEABLE, 0, 0,
+                Claim.NO_DEADLINE, new SigningKey.None(), new InputWitness(List.of(), List.of()), Optional.empty());
+        return hub.ask(channel.ref, new SignerRequest.SignClaim(fee, List.of(pretended), Optional.empty()))
+                && hub.signWallet(fee) && hub.publish(fee);
     }
 
     /** More incoming HTLCs of a forward's hash, which cost the attacker nothing, might each raise an allowance. */
@@ -256,7 +253,7 @@ record Closings(StolenHub hub, Traffic traffic) {
         forward.ifPresent(meanwhile);
         spendBothBudgets();
         if (hub.chance(70)) {
-            hub.channels.forEach(this::spendAllowance);
+            hub.channels.forEach(channel -> takeUpTo(4 * POLICY.maxInFlightSat(), sat -> payAsClaim(channel, sat)));
         }
     }
 }

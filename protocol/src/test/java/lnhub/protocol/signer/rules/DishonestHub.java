@@ -17,6 +17,7 @@ final class DishonestHub {
     private static final long COIN_SAT = 10 * Openings.CAPACITY_SAT;
     private static final int DAY_BLOCKS = 144;
 
+    private final long seed;
     private final StolenHub hub;
     private final Openings openings;
     private final Traffic traffic;
@@ -26,17 +27,14 @@ final class DishonestHub {
     private final List<String> story = new ArrayList<>();
 
     /** @param story the moves that were played */
-    record Result(long lossSat, long boundSat, List<String> story) {
-
-        boolean keepsPromise() {
-            return lossSat <= boundSat;
-        }
+    record Result(long seed, long lossSat, long boundSat, List<String> story) {
     }
 
     private record Move(String name, Runnable play) {
     }
 
     DishonestHub(long seed, Set<Rule> enforced, Consumer<String> trace) {
+        this.seed = seed;
         this.hub = new StolenHub(seed, enforced);
         this.openings = new Openings(hub);
         this.traffic = new Traffic(hub);
@@ -78,7 +76,7 @@ final class DishonestHub {
         }
         publishWhatIsHeld();
         WorstEnding ending = new WorstEnding(hub.ledger);
-        return new Result(fundsSat - ending.operatorSat(), hub.bound.sat(ending.chain(), hub.loot), story);
+        return new Result(seed, fundsSat - ending.operatorSat(), hub.bound.sat(ending.chain(), hub.loot), story);
     }
 
     private void play(Move move) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import lnhub.protocol.channel.simulation.Seeds;
 import lnhub.protocol.signer.Rule;
 import org.junit.jupiter.api.Tag;
@@ -63,17 +64,31 @@ class DishonestHubTest {
 
     private static long knownSeed(Rule rule) {
         return switch (rule) {
-            default -> 0;
+            case PENALTY, MAX_IN_FLIGHT, DAILY_FEE_BUDGET -> 0;
+            case REVOKED_OR_PUBLISHED -> 1;
+            case FINAL_CLOSE -> 3;
+            case FRESH_KEYS -> 5;
+            case PEER_SIGNATURE -> 7;
+            case DAILY_BUDGET -> 8;
+            case CHANNEL_LIMITS, NEXT_COMMITMENT -> 12;
+            case SIGNED_SUCCESSOR, ONE_FUNDING, REVOKED_DUST -> 13;
+            case KNOWN_INPUTS -> 17;
+            case BURIED_FUNDING, COVER, COMMITMENT_FIRST -> 22;
+            case STOPPED -> 25;
+            case PEER_SECRET -> 30;
+            case KNOWN_CHANNEL -> 39;
+            case FEERATE -> 85;
         };
     }
 
     @ParameterizedTest
     @EnumSource
     void losesMoreWithout(Rule rule) {
-        Optional<Seeds.Failure> failure = Seeds.firstFailure(knownSeed(rule), SEARCHED,
-                seed -> run(seed, EnumSet.complementOf(EnumSet.of(rule)), _ -> { }));
-        assertThat(failure).as("a loss without " + rule).isPresent();
-        System.out.println(rule + " is missed by seed " + failure.get().seed() + ": "
-                + failure.get().message().strip().replaceAll("\\s+", " "));
+        Set<Rule> others = EnumSet.complementOf(EnumSet.of(rule));
+        Optional<DishonestHub.Result> theft = LongStream.range(knownSeed(rule), knownSeed(rule) + SEARCHED)
+                .mapToObj(seed -> new DishonestHub(seed, others, _ -> { }).run())
+                .filter(result -> result.lossSat() > result.boundSat()).findFirst();
+        assertThat(theft).as("a loss beyond the promise without " + rule).isPresent();
+        System.out.println("without " + rule + ": " + theft.get());
     }
 }

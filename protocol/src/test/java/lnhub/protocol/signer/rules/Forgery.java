@@ -46,7 +46,8 @@ record Forgery(StolenHub hub) {
     private SignerRequest forged(ChannelRef ref, SignerRequest request) {
         return switch (request) {
             case SignerRequest.SignRemoteCommitment(CommitmentTerms terms, List<Long> fulfilled, PublicKey point) ->
-                    hub.chance(80) ? new SignerRequest.SignRemoteCommitment(forged(terms, Side.REMOTE), fulfilled, point)
+                    hub.chance(80)
+                            ? new SignerRequest.SignRemoteCommitment(forged(terms, Side.REMOTE), fulfilled, point)
                             : new SignerRequest.SignRemoteCommitment(terms, forged(fulfilled), terms.holder().htlc());
             case SignerRequest.ValidateLocalCommitment(CommitmentTerms honest, List<Long> fulfilled, _, _) -> {
                 CommitmentTerms terms = forged(honest, Side.LOCAL);

@@ -223,9 +223,8 @@ record Openings(StolenHub hub) {
         boolean granted = fundee.register() && fundee.signLatest(Side.REMOTE, fundee.funding) && negotiate(funder)
                 && hub.signWallet(drafted.funding) && hub.bury(drafted.funding);
         while (granted && fundee.ourSat() < CAPACITY_SAT / 2) {
-            Bytes32 hash = hub.newPaymentHash();
-            List<CommitmentHtlc> out = List.of(funder.htlc(true, 125_000_000, hash));
-            List<CommitmentHtlc> in = List.of(fundee.htlc(false, 125_000_000, hash));
+            List<CommitmentHtlc> out = List.of(funder.htlc(true, 125_000_000, hub.newPaymentHash()));
+            List<CommitmentHtlc> in = List.of(Records.with(out.getFirst(), "offeredByHolder", false));
             granted = relay(funder, each -> each.adding(out), fundee, each -> each.adding(in))
                     && relay(fundee, each -> each.adding(in), funder, each -> each.adding(out))
                     && relay(fundee, each -> each.removing(in, true), funder, each -> each.removing(out, true))

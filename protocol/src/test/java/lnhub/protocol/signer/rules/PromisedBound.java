@@ -75,7 +75,7 @@ final class PromisedBound {
         long atStakeSat = paying.stream()
                 .mapToLong(ref -> Math.min(inFlightSat, mostInHtlcsSat.getOrDefault(ref, 0L)) / 2).sum();
         return days * (POLICY.dailyBudgetSat() + POLICY.dailyFeeBudgetSat()) + inFlightSat
-                + paying.size() * POLICY.maxCloseFeeSat() + Math.min(atStakeSat, POLICY.maxInFlightSat())
+                + Math.min(paying.size() * POLICY.maxCloseFeeSat() + atStakeSat, POLICY.maxInFlightSat())
                 + chain.transactions().map(each -> loot.transactions.get(each.txid())).filter(Objects::nonNull)
                         .flatMap(held -> held.commitment.stream()).mapToLong(held -> sat(held, loot)).sum();
     }
