@@ -44,6 +44,8 @@ public final class SignerClient implements RemoteSigner, AutoCloseable {
     private static final int STATUS_TICKS = 2;
     /** Counted in ticks, so that a pause of this process is not taken for the signer's silence. */
     private static final int SILENT_TICKS = 12;
+    /** The first TLS handshake on a busy machine takes seconds. The other addresses do not wait for it. */
+    private static final int CONNECT_TICKS = 60;
     private static final long STATUS_ID = 0;
     private static final Frame GET_STATUS = new Frame(STATUS_ID, Wire.CALL.encode(new Call.GetStatus()));
 
@@ -179,8 +181,9 @@ public final class SignerClient implements RemoteSigner, AutoCloseable {
         }
 
         void tick() {
-            if (++silentTicks > SILENT_TICKS) {
-                fail("no answer for " + SILENT_TICKS * TICK_MS + " ms");
+            int limit = this == active ? SILENT_TICKS : CONNECT_TICKS;
+            if (++silentTicks > limit) {
+                fail("no answer for " + limit * TICK_MS + " ms");
             } else if (this == active && ++ticks % STATUS_TICKS == 0) {
                 call.sendMessage(GET_STATUS);
             }
