@@ -43,7 +43,7 @@ public final class SignerProcesses implements AutoCloseable {
     private final List<InetSocketAddress> addresses = new ArrayList<>();
     private final List<HubProcess> running = new CopyOnWriteArrayList<>();
     /** Made on first use, since it warns of a signer that is still starting. */
-    private SignerClient client;
+    private volatile SignerClient client;
 
     /**
      * @param rpcUrl of its bitcoind
@@ -142,7 +142,7 @@ public final class SignerProcesses implements AutoCloseable {
             for (HubProcess process : running) {
                 process.requireAlive("the signer's");
             }
-            return status().filter(wanted);
+            return client == null && !areAllListening() ? Optional.empty() : status().filter(wanted);
         }).orElseThrow(() -> new IOException("waited " + START_SECONDS + " s in vain for the signer " + what));
     }
 
@@ -193,7 +193,7 @@ public final class SignerProcesses implements AutoCloseable {
 
     /** Stops it, gives it channels that are buried and have never been used, and starts it again. */
     public void adopt(List<? extends Live> channels) throws IOException, SQLException, InterruptedException {
-        running.parallelStream().forEach(HubProcess::close);
+        close();
         new AdoptedState(SignerProcessConfig.read(folders.getFirst().settings()),
                 new NodeKeys(seed, Optional.empty(), false)).addUnused(channels);
         supervise();
@@ -218,6 +218,7 @@ public final class SignerProcesses implements AutoCloseable {
     public synchronized void close() {
         if (client != null) {
             client.close();
+            client = null;
         }
         running.parallelStream().forEach(HubProcess::close);
     }
