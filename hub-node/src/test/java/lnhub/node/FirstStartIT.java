@@ -3,12 +3,7 @@ package lnhub.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,14 +95,8 @@ class FirstStartIT {
         }
     }
 
-    private static String firstFinding(HubNode node) throws Exception {
-        try (HttpClient browser = HttpClient.newHttpClient()) {
-            HttpRequest page = HttpRequest.newBuilder(URI.create("http://localhost:" + node.restAddress().getPort()
-                    + "/hub/overview")).header("Grpc-Metadata-macaroon",
-                            ClientAccess.of(node.dataFolder()).macaroon().orElseThrow()).build();
-            return new ObjectMapper().readTree(browser.send(page, HttpResponse.BodyHandlers.ofString()).body())
-                    .at("/findings/0/what").asText();
-        }
+    private static String firstFinding(HubNode node) {
+        return Overview.of(node).at("/findings/0/what").asText();
     }
 
     @Test

@@ -18,11 +18,13 @@ import lnhub.actors.messages.PeerCommand;
 import lnhub.node.bitcoind.BitcoindChain;
 import lnhub.node.bitcoind.BitcoindConfig;
 import lnhub.node.bitcoind.RealBitcoind;
+import lnhub.node.command.Hub;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.sandbox.chain.RegtestChain;
 import lnhub.node.sandbox.chain.RegtestServer;
 import lnhub.node.sandbox.demo.RpcChain;
 import lnhub.node.sandbox.processes.BitcoindProcess;
+import lnhub.node.sandbox.processes.SignerProcesses;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.PublicKey;
@@ -115,6 +117,12 @@ final class TestNetwork implements AutoCloseable {
     /** Where a node finds the chain, as settings under hub. */
     String chainSettings() {
         return miner.settings();
+    }
+
+    /** A validating signer on this chain, in a process that the caller ends. */
+    SignerProcesses signer() throws IOException {
+        return SignerProcesses.start(Hub.class, folder, new SignerProcesses.Settings(miner.rpcUrl(),
+                miner.cookieFile(), "", NodeProcess.SMALL), Optional.empty());
     }
 
     HubNode start(String alias) {
