@@ -66,9 +66,12 @@ record SpendingRules(Draft draft) {
         draft.requireFeerate(request.feeratePerKw());
     }
 
+    /** Charges the HTLCs too: they may end in our favour, and the close must not be refused then. */
     void approveDelivery(ChannelDraft channel, Bytes script) {
         SignedFunding funding = channel.funding();
-        draft.charge(List.of(funding.outPoint()), draft.isOurs(script) ? 0 : channel.balanceSat(funding), 0, 0);
+        long htlcsMsat = channel.htlcs().stream().mapToLong(TrackedHtlc::amountMsat).reduce(0, Math::addExact);
+        draft.charge(List.of(funding.outPoint()),
+                draft.isOurs(script) ? 0 : channel.balanceSat(funding) + Math.ceilDiv(htlcsMsat, 1000), 0, 0);
     }
 
     /** HTLCs that the channel still has stay in the accounts, and are lost if the close confirms. */
