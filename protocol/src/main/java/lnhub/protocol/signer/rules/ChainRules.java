@@ -108,7 +108,7 @@ final class ChainRules {
         if (secret.isPresent()) {
             return breach(channel, transaction, new FundingSpend.Revoked(number, secret.get()));
         }
-        channel.htlcs().forEach(htlc -> channel.end(htlc, htlc.offered() && !htlc.isReserved()));
+        channel.htlcs().forEach(htlc -> channel.endOnChain(htlc, htlc.offered() && !htlc.isReserved()));
         if (!channel.closes.mutual()) {
             draft.lose(1000 * channel.balanceSat(funding));
         }
@@ -133,7 +133,7 @@ final class ChainRules {
                 .collect(Collectors.toSet());
         for (TrackedHtlc htlc : channel.htlcs()) {
             if (!open.contains(htlc.key())) {
-                channel.end(htlc, htlc.span(side).has(number) ? htlc.offered() : htlc.isPaidIn(side, number));
+                channel.endOnChain(htlc, htlc.span(side).has(number) ? htlc.offered() : htlc.isPaidIn(side, number));
             }
         }
         return new Spend(commitment.txid(), height, outputs, Optional.empty(), List.of());
@@ -141,7 +141,7 @@ final class ChainRules {
 
     /** Whoever shows the preimage is the HTLC's recipient. */
     private static void taken(ChannelDraft channel, HtlcOutput output, ChainTransaction.Input input) {
-        channel.htlc(output.offered(), output.id()).ifPresent(htlc -> channel.end(htlc, input.witness().stream()
+        channel.htlc(output.offered(), output.id()).ifPresent(htlc -> channel.endOnChain(htlc, input.witness().stream()
                 .anyMatch(item -> Hashes.sha256(item.unsafeArray()).equals(htlc.paymentHash())
                         && item.length() == Bytes32.SIZE)));
         Spend spend = channel.spend.orElseThrow();
@@ -156,11 +156,11 @@ final class ChainRules {
         Version latest = channel.versions(Side.REMOTE).getLast();
         long owedMsat = latest.balanceMsat() + 1000 * channel.funding().splicedSat();
         for (TrackedHtlc htlc : channel.htlcs()) {
-            channel.revoked(htlc).ifPresent(records::add);
             boolean carried = htlc.remote().has(latest.number());
             owedMsat += !carried ? 0 : htlc.offered() ? htlc.amountMsat() : channel.stakeMsat(List.of(htlc));
-            channel.end(htlc, carried ? !htlc.offered() : htlc.isPaidIn(Side.REMOTE, latest.number()));
+            channel.endOnChain(htlc, carried ? !htlc.offered() : htlc.isPaidIn(Side.REMOTE, latest.number()));
         }
+        channel.endedOnChain.forEach(htlc -> channel.revoked(htlc).ifPresent(records::add));
         List<Claim> claims = new PenaltyClaims(channel.on(channel.funding()), revoked)
                 .of(transaction, revoked.number(), records, height).claims();
         draft.lose(owedMsat - 1000 * claims.stream().mapToLong(Claim::amountSat).sum());
@@ -200,7 +200,7 @@ final class ChainRules {
         ChannelDraft channel = draft.edit(known);
         for (TrackedHtlc htlc : channel.htlcs()) {
             if (neverFunded || height > htlc.cltvExpiry() + UNCLAIMED_BLOCKS) {
-                channel.end(htlc, htlc.offered() && !htlc.isReserved());
+                channel.endOnChain(htlc, htlc.offered() && !htlc.isReserved());
             }
         }
         channel.forgotten = neverFunded || channel.htlcs().isEmpty() && known.spend()

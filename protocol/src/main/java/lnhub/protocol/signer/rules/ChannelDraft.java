@@ -24,6 +24,7 @@ import lnhub.protocol.transactions.SecretStore;
 final class ChannelDraft {
     final ChannelParams params;
     final List<SignedFunding> fundings;
+    final List<TrackedHtlc> endedOnChain;
     SecretStore secrets;
     int approvedFeeratePerKw;
     Closes closes;
@@ -42,6 +43,7 @@ final class ChannelDraft {
         this.fundings = new ArrayList<>(row.fundings());
         this.local = new ArrayList<>(row.local());
         this.remote = new ArrayList<>(row.remote());
+        this.endedOnChain = new ArrayList<>(row.endedOnChain());
         this.secrets = row.secrets();
         this.approvedFeeratePerKw = row.approvedFeeratePerKw();
         this.closes = row.closes();
@@ -52,7 +54,8 @@ final class ChannelDraft {
     Row finish() {
         return forgotten ? new Row.Forgotten(params.ref())
                 : new SignedChannel(params, addedAtHeight, List.copyOf(fundings), List.copyOf(local),
-                        List.copyOf(remote), secrets, htlcs(), approvedFeeratePerKw, exposedMsat(), closes, spend);
+                        List.copyOf(remote), secrets, htlcs(), List.copyOf(endedOnChain), approvedFeeratePerKw,
+                        exposedMsat(), closes, spend);
     }
 
     // --- fundings ---
@@ -102,8 +105,8 @@ final class ChannelDraft {
 
     /** That commitment as the signer has it. @throws IllegalArgumentException if a balance would be negative */
     CommitmentTerms terms(Side side, Version version, SignedFunding funding) {
-        List<CommitmentHtlc> carried = htlcs.values().stream().filter(htlc -> htlc.span(side).has(version.number()))
-                .map(htlc -> htlc.in(side)).toList();
+        List<CommitmentHtlc> carried = Stream.concat(htlcs.values().stream(), endedOnChain.stream())
+                .filter(htlc -> htlc.span(side).has(version.number())).map(htlc -> htlc.in(side)).toList();
         long ourMsat = Math.addExact(version.balanceMsat(), Math.multiplyExact(funding.splicedSat(), 1000));
         long peerMsat = 1000 * funding.output().capacitySat()
                 - carried.stream().mapToLong(CommitmentHtlc::amountMsat).reduce(ourMsat, Math::addExact);
@@ -158,6 +161,11 @@ final class ChannelDraft {
         htlcs.remove(htlc.key());
         long msat = !paid ? 0 : htlc.offered() ? htlc.amountMsat() : htlc.covers() ? -htlc.amountMsat() : 0;
         draft.change(htlc.paymentHash(), account -> account.counting(htlc, -1).paying(msat));
+    }
+
+    void endOnChain(TrackedHtlc htlc, boolean paid) {
+        end(htlc, paid);
+        endedOnChain.add(htlc);
     }
 
     /** What the accounts lose if these are lost. Cover beyond what has gone out is worth nothing. */

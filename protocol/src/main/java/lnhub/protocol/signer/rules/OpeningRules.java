@@ -55,8 +55,8 @@ record OpeningRules(Draft draft) {
         checkFunding(funding);
         ChannelDraft channel = draft.edit(new SignedChannel(params, draft.state.height(),
                 List.of(SignedFunding.first(funding)), List.of(ours), List.of(theirs), SecretStore.EMPTY, List.of(),
-                params.funder() ? draft.requireFeerate(request.feeratePerKw()) : 0, 0, SignedChannel.Closes.NONE,
-                Optional.empty()));
+                List.of(), params.funder() ? draft.requireFeerate(request.feeratePerKw()) : 0, 0,
+                SignedChannel.Closes.NONE, Optional.empty()));
         long pushMsat = channel.terms(Side.LOCAL, ours, channel.funding()).spec().toOtherMsat();
         if (params.funder() && pushMsat > 0) {
             draft.spend(Math.ceilDiv(pushMsat, 1000));
@@ -124,7 +124,7 @@ record OpeningRules(Draft draft) {
                 Optional.of(all.funding().signature()), 0,
                 all.funding().shortChannelId().map(ShortChannelId::blockHeight).orElse(0));
         ChannelDraft channel = draft.edit(new SignedChannel(all.params(), state.funded().openedAtHeight(),
-                List.of(funding), List.of(local), remote, all.secrets(), List.of(),
+                List.of(funding), List.of(local), remote, all.secrets(), List.of(), List.of(),
                 Math.max(local.feeratePerKw(), draft.requireFeerate(0)), 0, SignedChannel.Closes.NONE,
                 Optional.empty()));
         for (Htlc.Offered htlc : all.offered().htlcs()) {

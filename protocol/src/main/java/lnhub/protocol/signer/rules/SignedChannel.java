@@ -21,13 +21,15 @@ import lnhub.protocol.units.ChannelRef;
  * @param local our commitments that are not revoked: one, or two between the peer's signature and our revocation
  * @param remote the same of the peer's
  * @param secrets those that the peer has revealed
+ * @param endedOnChain in no account any more. The commitments still have them, and may confirm after a reorganisation
  * @param approvedFeeratePerKw up to which we may raise the feerate as funder
  * @param exposedMsat of our balance, what a revoked commitment would leave to miners beyond the dust limit
  * @param spend of the funding output, once it is buried
  */
 public record SignedChannel(ChannelParams params, int addedAtHeight, List<SignedFunding> fundings, List<Version> local,
-        List<Version> remote, SecretStore secrets, List<TrackedHtlc> htlcs, int approvedFeeratePerKw, long exposedMsat,
-        Closes closes, Optional<Spend> spend) implements Row {
+        List<Version> remote, SecretStore secrets, List<TrackedHtlc> htlcs,
+        List<TrackedHtlc> endedOnChain, int approvedFeeratePerKw, long exposedMsat, Closes closes,
+        Optional<Spend> spend) implements Row {
 
     /**
      * One commitment; its HTLCs are those whose span has its number.

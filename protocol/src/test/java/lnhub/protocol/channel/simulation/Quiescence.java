@@ -176,9 +176,8 @@ final class Quiescence {
             Invariants.fail("conservation over the hub", node + " gained " + gained + " msat, earned " + earned
                     + ", was paid " + node.receivedMsat + ", paid " + paid);
         }
-        long deliveredMsat = node.entities.values().stream().map(entity -> ((Live) entity.state).funded())
-                .filter(funded -> !funded.deliveryScript().equals(node.keys.closeScript(funded.params().ref())))
-                .mapToLong(funded -> funded.commitments().localMsat()).sum();
+        long deliveredMsat = node.closedToStranger.stream().mapToLong(ref -> 1000 * node.edges.get(ref).capacitySat())
+                .sum();
         node.keys.validator.ifPresent(signer -> signer.checkAccounts(paid, paid + deliveredMsat, 0));
     }
 

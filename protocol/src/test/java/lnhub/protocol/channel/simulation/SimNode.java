@@ -84,6 +84,8 @@ public final class SimNode {
     /** The numbers of the payments that were accepted here, and what they brought. */
     final Set<Long> fulfilled = new HashSet<>();
     long receivedMsat;
+    /** By its operator's orders. A signer charges them also if a crash loses the order. */
+    final Set<ChannelRef> closedToStranger = new HashSet<>();
     /** Whether this node's payee answers at all; every payee does unless told otherwise. */
     Function<Effect.Deliver, Boolean> answers = deliver -> true;
     /** Whether its payee takes what it can hardly claim in time. */

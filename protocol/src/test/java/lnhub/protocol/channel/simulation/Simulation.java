@@ -201,8 +201,11 @@ class Simulation {
 
     private void close(SimNode node, Entity entity) {
         Command.Close order = closes.order(entity.state);
-        handle(node, entity, mode != SignerMode.TIGHT || schedule.percent(30) ? order
-                : Records.with(order, "deliveryScript", Optional.of(CoinSpend.toStranger(0).scriptPubkey())));
+        if (mode == SignerMode.TIGHT && !schedule.percent(30)) {
+            order = Records.with(order, "deliveryScript", Optional.of(CoinSpend.toStranger(0).scriptPubkey()));
+            node.closedToStranger.add(entity.ref());
+        }
+        handle(node, entity, order);
     }
 
     private void rarely(int chance, Runnable action) {
