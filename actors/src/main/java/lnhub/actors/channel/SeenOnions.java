@@ -9,6 +9,9 @@ import lnhub.protocol.units.ChannelRef;
  * Which HTLC brought which onion, for the last ones: an onion is remembered for at least as many others as one
  * generation holds. All memory is taken at the start, 16 bytes a slot. Shared secrets are hashes, so 8 bytes of one
  * name it: that two onions agree in them by chance among half a million is less likely than one in ten million.
+ *
+ * <p>BOLT 4 wants replays refused, so that nobody traces a route by resending an onion. A durable log would cost a
+ * write for each, and a replay that is missed costs only privacy: its sender pays for the forward as usual.
  */
 final class SeenOnions {
     /** A power of two, so that a mask finds the slot. */

@@ -36,6 +36,8 @@ import lnhub.protocol.units.Bytes;
  * Opens several channels with one transaction. Only the last of them gets that, and only once all the others have
  * recorded their peer's signature: so it is published when the last one has, too, as for any channel, by that channel
  * itself, whatever becomes of this actor. Until the last one has it nobody can publish it, and the others are ended.
+ * So one journal decides, and a batch needs no record of its own. After a crash the operator abandons the channels that
+ * still wait, because the hub cannot be sure that nobody else holds the transaction.
  */
 final class BatchOpening extends AbstractBehavior<BatchOpening.Message> {
     /** A peer may ask a program whether it takes the channel. */

@@ -21,6 +21,9 @@ import lnhub.protocol.units.ChannelRef;
  * Who wakes up when, after a start or when another process has died: a few channels at a time, first those that have
  * forwarded something lately, or that somebody wants something of. If thousands woke up at once each would wait for
  * all. Busy ones wait only for their like, and the others for them.
+ *
+ * <p>Every channel is loaded, and none is passivated. Loading on demand would save little: a new host must append to
+ * each channel to fence the old one, and so must each new connection.
  */
 public final class WakingOrder {
     private static final int AT_ONCE = 32;

@@ -27,6 +27,7 @@ import lnhub.protocol.wire.Warning;
  * Both sides look for a closing fee (BOLT 2, "Legacy Closing Negotiation"). The funder pays, so as funder we offer what
  * we hold for right, and more, up to a limit, only where the peer refuses that. As fundee we take whatever relays. A
  * disagreement does not end the connection: other channels use it, and the next one would bring the same again.
+ * Two nodes' estimates can differ 25-fold, and LDK force closes a negotiation after a minute or two.
  */
 public record LegacyClose(Funded funded) {
     /** 600 satoshi per virtual byte. What a peer demands beyond serves nobody but miners, of whom it may be one. */

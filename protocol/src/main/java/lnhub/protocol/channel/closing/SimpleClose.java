@@ -36,6 +36,9 @@ import lnhub.protocol.wire.Shutdown;
  * Each side proposes closing transactions whose fee it pays, and signs the other's (BOLT 2, "Closing Negotiation:
  * closing_complete and closing_sig"). The channel keeps the version that pays most; any of them may confirm.
  *
+ * <p>We propose at once only if the operator asked for the close. BOLT 2 would have both sides propose, but then we
+ * would often pay for a close that the peer wanted.
+ *
  * @param state {@link NegotiatingClose} or {@link Closing}
  */
 public record SimpleClose(Live state) {

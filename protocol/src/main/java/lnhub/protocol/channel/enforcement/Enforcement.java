@@ -43,7 +43,9 @@ import lnhub.protocol.units.Bytes32;
 /**
  * What a channel on chain does about what it sees there (BOLT 5): facts are recorded first; then whatever follows from
  * them is done, as far as it is not done already. So a restart, a repeated message or a reorganisation needs no path
- * of its own.
+ * of its own. Finality is judged by the height that this channel has been told, not by the node's tip, because a
+ * reorganisation may still wait in its mailbox. Mempool contents are no facts, but a preimage is kept wherever it was
+ * seen, even if its block is undone.
  */
 public final class Enforcement {
     /** A signature, the preimage and the script. */
