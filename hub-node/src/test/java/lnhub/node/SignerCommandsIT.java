@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an operator does with a signer that "hub signer init" has made. */
 @Tag("proof")
@@ -30,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SignerCommandsIT {
 
     private static final long CAPACITY_SAT = 2_000_000;
-    private static final String SETTINGS = "channel.buried-depth = 3\n";
+    private static final long PAID_SAT = 50_000;
+    private static final String SETTINGS = "channel { buried-depth = 3, to-self-delay = 144 }\n";
 
     @TempDir
     private Path folder;
@@ -109,9 +112,12 @@ class SignerCommandsIT {
         assertThat(signer.status().at("/budget/limit_sat").asLong()).isEqualTo(5_000_007);
     }
 
-    @Test
-    void itsBackupBringsTheFundsBackAfterTheHubsDatabaseIsLost() throws Exception {
+    @ParameterizedTest(name = "the peer closes: {0}")
+    @ValueSource(booleans = {true, false})
+    void itsBackupBringsTheFundsBackAfterTheHubsDatabaseIsLost(boolean peerCloses) throws Exception {
         OutPoint funding = open();
+        TestPayments.requirePaid(alice, hub, PAID_SAT * 1000, List.of());
+        Await.until("rest", () -> Balances.of(hub).atRest() && Balances.of(alice).atRest());
         Path backup = folder.resolve("from-signer.backup");
         assertThat(SignerOperator.succeed(signer.tell("backup --output " + backup))).contains("has 1 channels");
         network.stop(hub);
@@ -121,15 +127,24 @@ class SignerCommandsIT {
 
         hub = network.start(Files.writeString(settings, text));
         SignerOperator.succeed(new Cli(hub).run("restorechanbackup --multi_file " + backup));
-        network.connect(hub, alice.nodeId(), alice.lightningAddress());
+        if (peerCloses) {
+            network.connect(hub, alice.nodeId(), alice.lightningAddress());
+        } else {
+            network.stop(alice);
+            assertThat(signer.tell("forceclose --chan_point " + Balances.name(funding) + "0").err())
+                    .contains("no channel with the funding");
+            SignerOperator.succeed(signer.tell("forceclose --chan_point " + Balances.name(funding)));
+        }
 
-        Await.until("alice to close", () -> !network.isUnspent(funding));
+        Await.until("the close", () -> !network.isUnspent(funding));
         try (Operator operator = new Operator(hub.client())) {
             Await.until("the funds", () -> {
                 signer.mine(1);
-                return operator.balance().getConfirmedBalance() > CAPACITY_SAT / 2 - 10_000;
+                return operator.balance().getConfirmedBalance() > CAPACITY_SAT / 2 + PAID_SAT - 10_000;
             });
         }
+        signer.mine(3);
+        assertThat(signer.tell("forceclose --chan_point " + Balances.name(funding)).err()).contains("closed already");
     }
 
     @Test

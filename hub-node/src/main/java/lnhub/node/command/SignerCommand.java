@@ -3,10 +3,17 @@ package lnhub.node.command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import lnhub.actors.chain.ChainException;
+import lnhub.node.bitcoind.RpcError;
+import lnhub.node.signer.chain.SignerBitcoind;
 import lnhub.node.signer.wire.OperatorCall;
 import lnhub.node.signersetup.SignerBackup;
 import lnhub.node.signersetup.SignerFolder;
 import lnhub.ops.access.DataFiles;
+import lnhub.protocol.claims.ChainTransaction;
+import lnhub.protocol.signer.rules.SignedChannel;
+import lnhub.protocol.signer.rules.SignedFunding;
+import lnhub.protocol.units.Bytes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -60,6 +67,27 @@ final class SignerCommand implements Runnable {
         SignerBackup backup = SignerBackup.of(signer.call(new OperatorCall.ListChannels()).channels());
         DataFiles.write(output, backup.sealed(signer.config()).unsafeArray(), true);
         say(output + " has " + backup.channels().size() + " channels.");
+    }
+
+    @Command(name = "forceclose", description = "Publish a channel's latest commitment from the signer's own state,"
+            + " when the hub has lost the channel and its peer does not close. A hub that has restored the channel"
+            + " sweeps the balance; HTLCs are lost.")
+    void forceClose(@Mixin SignerOptions signer,
+            @Option(names = "--chan_point", required = true, paramLabel = "TXID:INDEX", description = "its funding"
+                    + " output") String point) throws IOException, InterruptedException {
+        SignedChannel channel = signer.call(new OperatorCall.ListChannels()).channels().stream()
+                .filter(known -> known.fundings().stream().map(SignedFunding::outPoint).anyMatch(
+                        funding -> point.strip().equalsIgnoreCase(funding.txid().reversed() + ":" + funding.index())))
+                .findFirst().orElseThrow(() -> new IOException("the signer has no channel with the funding " + point));
+        Bytes commitment = signer.call(new OperatorCall.SignCommitment(channel.params().ref())).transaction()
+                .orElseThrow();
+        try (SignerBitcoind bitcoind = new SignerBitcoind(signer.config().chain())) {
+            bitcoind.publish(commitment);
+        } catch (ChainException | RpcError refused) {
+            throw new IOException("bitcoind has not taken the commitment: " + refused.getMessage() + ". If its fee is"
+                    + " too low, repeat this later, or submit it with a child:\n" + commitment.toHex(), refused);
+        }
+        say("Published commitment " + ChainTransaction.parse(commitment).txid().reversed() + ".");
     }
 
     @Command(name = "recertify", description = "Replace all certificates of the signer and its hub. After a break-in,"

@@ -16,7 +16,7 @@ import lnhub.protocol.signer.SignerStatus;
 record SignerReport(OperatorReply reply) {
 
     private String state() {
-        return reply.whyNotServing().isEmpty() ? "active" : reply.status().isPresent() ? "starting" : "standby";
+        return reply.whyNotServing().isEmpty() ? "active" : reply.status().isPresent() ? "paused" : "standby";
     }
 
     String text() {

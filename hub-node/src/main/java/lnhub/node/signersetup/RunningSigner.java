@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
 public final class RunningSigner implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningSigner.class);
+    /** Rows take up to five times as much in memory as encoded. */
+    private static final int HEAP_PER_STATE_BYTE = 8;
 
     private DataFolder lock;
     private SignerBitcoind bitcoind;
@@ -58,8 +60,8 @@ public final class RunningSigner implements AutoCloseable {
         ChainFollower.Setup follower = new ChainFollower.Setup(bitcoind,
                 new WalletWindows(WalletAccounts.of(keys.seed(), keys.mainnet())), keys, config.buriedDepth(),
                 InstantSource.system());
-        core = SignerCore.start(new CoreSettings(config.database(), keys, config.networkName(), config.policy()),
-                follower::start);
+        core = SignerCore.start(new CoreSettings(config.database(), keys, config.networkName(), config.policy(),
+                Runtime.getRuntime().maxMemory() / HEAP_PER_STATE_BYTE), follower::start);
         try {
             server = new SignerServer(core, config.listen(), folder.tls());
         } catch (IOException taken) {

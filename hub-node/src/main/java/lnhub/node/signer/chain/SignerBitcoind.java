@@ -110,7 +110,7 @@ public final class SignerBitcoind implements AutoCloseable {
     }
 
     /** Without a limit on its feerate: a penalty may pay all of its output rather than leave it to the peer. */
-    void publish(Bytes transaction) throws InterruptedException {
+    public void publish(Bytes transaction) throws InterruptedException {
         rpc.call("sendrawtransaction", transaction.toHex(), 0);
     }
 

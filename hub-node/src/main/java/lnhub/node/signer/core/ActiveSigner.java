@@ -7,25 +7,30 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import lnhub.protocol.signer.rules.Rules;
 import lnhub.protocol.signer.SignerAnswer;
 import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.signer.SignerStatus;
 import lnhub.protocol.signer.WalletRequest;
+import lnhub.protocol.signer.rules.Outcome;
+import lnhub.protocol.signer.rules.Rules;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wallet.LocalWalletSigner;
-import lnhub.protocol.signer.rules.Outcome;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Answers a hub's requests during one {@link Term}: look up, decide, commit, sign. Only deciding is serial. */
 final class ActiveSigner implements AutoCloseable {
+    static final String FULL = "its state has outgrown the heap. Start it with a larger -Xmx in HUB_JAVA_OPTS; if the"
+            + " node has not grown, suspect a break-in";
+
     private static final Logger LOG = LoggerFactory.getLogger(ActiveSigner.class);
     private static final int STATUS_INTERVAL_MS = 250;
     private static final int LOOKUP_THREADS = 4;
@@ -40,6 +45,7 @@ final class ActiveSigner implements AutoCloseable {
     private final ExecutorService signing = Executors.newFixedThreadPool(
             Math.max(2, Runtime.getRuntime().availableProcessors()),
             Thread.ofPlatform().daemon().name("signer-keys-", 0).factory());
+    private final AtomicBoolean loggedFull = new AtomicBoolean();
     /** Empty until the chain follower has caught up. */
     private volatile Optional<SignerStatus> status = Optional.empty();
 
@@ -57,12 +63,19 @@ final class ActiveSigner implements AutoCloseable {
 
     /** Empty while it does not serve. It waits for no decision, so that a busy signer does not seem frozen. */
     Optional<SignerStatus> recentStatus() {
-        return term.hasEnded() ? Optional.empty() : status;
+        return term.hasEnded() || isFull() ? Optional.empty() : status;
+    }
+
+    boolean isFull() {
+        return term.isFull();
     }
 
     private void refreshStatus() {
         status().thenAccept(now -> {
             status = Optional.of(now);
+            if (isFull() && !loggedFull.getAndSet(true)) {
+                LOG.error("this signer does not serve: {}", FULL);
+            }
             CompletableFuture.delayedExecutor(STATUS_INTERVAL_MS, TimeUnit.MILLISECONDS, Runnable::run)
                     .execute(this::refreshStatus);
         });
@@ -93,6 +106,18 @@ final class ActiveSigner implements AutoCloseable {
 
     CompletableFuture<List<SignerAnswer>> ask(WalletRequest request) {
         return answer("the wallet", List.of(request), Rules::inputs, Rules::decide, wallet::answer);
+    }
+
+    /** Asked for as a hub would, so that the rules remember it. */
+    CompletableFuture<Bytes> signLatestCommitment(ChannelRef channel) {
+        return term.read((rules, _) -> rules.latestCommitment(channel).orElseThrow(() -> new IllegalStateException(
+                "the channel is closed already, or its peer has signed no commitment")))
+                .thenCompose(commitment -> ask(channel, commitment.requests()).thenApply(answers -> {
+                    if (answers.getLast() instanceof SignerAnswer.Refused refused) {
+                        throw new IllegalStateException(refused.text());
+                    }
+                    return commitment.signed(answers.subList(answers.size() - 1, answers.size()));
+                }));
     }
 
     private static boolean isPublic(SignerRequest request) {

@@ -8,6 +8,8 @@ import lnhub.protocol.signer.rules.SignerPolicy;
  * What {@link SignerCore} needs to start.
  *
  * @param network as {@code hub.network} names it
+ * @param maxStateBytes above this size of its rows the signer serves no hub. Else a stolen one could fill the heap,
+ *     and no breach would be punished
  */
-public record CoreSettings(Database database, NodeKeys keys, String network, SignerPolicy policy) {
+public record CoreSettings(Database database, NodeKeys keys, String network, SignerPolicy policy, long maxStateBytes) {
 }

@@ -135,7 +135,8 @@ public final class SignerCore implements AutoCloseable {
 
     /** Empty while it serves the hub. */
     public Optional<String> whyNotServing() {
-        return active.flatMap(ActiveSigner::recentStatus).isPresent() ? Optional.empty() : Optional.of(whyNotServing);
+        return active.flatMap(ActiveSigner::recentStatus).isPresent() ? Optional.empty()
+                : Optional.of(active.filter(ActiveSigner::isFull).isPresent() ? ActiveSigner.FULL : whyNotServing);
     }
 
     String hello() {

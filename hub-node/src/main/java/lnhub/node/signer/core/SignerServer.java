@@ -21,9 +21,10 @@ import lnhub.node.signer.wire.OperatorCall;
 import lnhub.node.signer.wire.OperatorReply;
 import lnhub.node.signer.wire.TlsFiles;
 import lnhub.node.signer.wire.Wire;
-import lnhub.protocol.signer.rules.Outcome;
 import lnhub.protocol.signer.rules.Rules;
 import lnhub.protocol.signer.rules.SignedChannel;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.ChannelRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,7 +68,7 @@ public final class SignerServer implements AutoCloseable {
         Optional<ActiveSigner> serving = core.active().filter(signer -> signer.recentStatus().isPresent());
         if (serving.isEmpty()) {
             // The reason may name the database, which is none of the hub's business.
-            return refuse(call, Status.UNAVAILABLE, "it stands by, is starting, or waits for its database");
+            return refuse(call, Status.UNAVAILABLE, "it does not serve now; \"hub signer status\" says why");
         }
         if (!streams.tryAcquire()) {
             return refuse(call, Status.RESOURCE_EXHAUSTED, "it serves " + MAX_STREAMS + " hub processes already");
@@ -109,27 +110,34 @@ public final class SignerServer implements AutoCloseable {
         Optional<ActiveSigner> active = core.active();
         if (active.isEmpty() && call instanceof OperatorCall.GetStatus) {
             return CompletableFuture.completedFuture(
-                    new OperatorReply(core.whyNotServing(), Optional.empty(), List.of()));
+                    new OperatorReply(core.whyNotServing(), Optional.empty(), List.of(), Optional.empty()));
         }
         ActiveSigner signer = active.orElseThrow(() -> new IllegalStateException(
                 "this signer is not the active one: " + core.whyNotServing().orElse("it is starting")));
         Decisions decisions = signer.decisions();
-        CompletableFuture<List<SignedChannel>> channels = switch (call) {
-            case OperatorCall.GetStatus _ -> CompletableFuture.completedFuture(List.of());
-            case OperatorCall.ListChannels _ -> decisions.read((_, state) -> state.channels());
-            case OperatorCall.Approve(boolean fees, long sat) -> logged(decisions.decide(
-                    rules -> rules.approve(fees, sat)), "approved " + sat + (fees ? " sat of fees" : " sat"));
-            case OperatorCall.Resume _ -> logged(decisions.decide(Rules::resume), "resumed the signer");
+        return switch (call) {
+            case OperatorCall.GetStatus _ -> reply(signer, List.of(), Optional.empty());
+            case OperatorCall.ListChannels _ -> decisions.read((_, state) -> state.channels())
+                    .thenCompose(channels -> reply(signer, channels, Optional.empty()));
+            case OperatorCall.Approve(boolean fees, long sat) -> decisions.decide(rules -> rules.approve(fees, sat))
+                    .thenCompose(_ -> done(signer, "approved " + sat + (fees ? " sat of fees" : " sat"), null));
+            case OperatorCall.Resume _ -> decisions.decide(Rules::resume)
+                    .thenCompose(_ -> done(signer, "resumed the signer", null));
+            case OperatorCall.SignCommitment(ChannelRef channel) -> signer.signLatestCommitment(channel)
+                    .thenCompose(signed -> done(signer, "force closed channel " + channel, signed));
         };
-        return channels.thenCompose(listed -> signer.status()
-                .thenApply(status -> new OperatorReply(core.whyNotServing(), Optional.of(status), listed)));
     }
 
-    private static CompletableFuture<List<SignedChannel>> logged(CompletableFuture<Outcome> decided, String what) {
-        return decided.thenApply(_ -> {
-            LOG.info("the operator has {}", what);
-            return List.of();
-        });
+    /** @param transaction null if the call has made none */
+    private CompletableFuture<OperatorReply> done(ActiveSigner signer, String what, Bytes transaction) {
+        LOG.info("the operator has {}", what);
+        return reply(signer, List.of(), Optional.ofNullable(transaction));
+    }
+
+    private CompletableFuture<OperatorReply> reply(ActiveSigner signer, List<SignedChannel> channels,
+            Optional<Bytes> transaction) {
+        return signer.status().thenApply(status ->
+                new OperatorReply(core.whyNotServing(), Optional.of(status), channels, transaction));
     }
 
     private static ServerCall.Listener<Frame> refuse(ServerCall<Frame, Frame> call, Status status, String reason) {

@@ -132,6 +132,11 @@ final class Term implements Decisions {
         LOG.error("the signer drops its memory, and starts again from its database", cause);
     }
 
+    /** Only the chain follower and the operator are served then. */
+    boolean isFull() {
+        return store.stateBytes() > settings.maxStateBytes();
+    }
+
     boolean hasEnded() {
         return ended;
     }

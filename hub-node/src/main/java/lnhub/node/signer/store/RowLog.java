@@ -2,6 +2,7 @@ package lnhub.node.signer.store;
 
 import java.sql.SQLException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import lnhub.protocol.signer.rules.Row;
+import lnhub.protocol.units.Bytes;
 
 /**
  * The table {@code signer_log}, in which the last row of each key counts. A snapshot appends every current row once
@@ -21,9 +23,12 @@ final class RowLog {
     private static final int DELETED_RECORDS_PER_COMMIT = 256;
     /** The log grows to this multiple of its last snapshot before the next one starts. */
     private static final int GROWTH = 4;
+    /** For its key and map entries, which are most of a small row's memory. */
+    private static final int BYTES_PER_ROW = 64;
 
     private final long minBytes;
-    private final Map<Object, Row> current = new HashMap<>();
+    private final Map<Object, Sized> current = new HashMap<>();
+    private volatile long stateBytes;
     /** Of each record in the table, oldest first. */
     private final Deque<Stored> records = new ArrayDeque<>();
     private long bytes;
@@ -33,6 +38,9 @@ final class RowLog {
     /** The version at which the last snapshot has started. */
     private long snapshotVersion;
     private boolean snapshotting;
+
+    private record Sized(Row row, int bytes) {
+    }
 
     private record Stored(long version, int bytes) {
     }
@@ -50,11 +58,11 @@ final class RowLog {
     List<Row> read(Session session, Progress progress) throws SQLException {
         session.query(record -> {
             byte[] data = record.getBytes(2);
-            LogRecord.CODEC.decode(data).rows().forEach(this::remember);
+            LogRecord.CODEC.decode(data).rows().forEach(row -> remember(LogRecord.ROW.decode(row.unsafeArray()), row));
             progress.recordRead();
             return new Stored(record.getLong(1), data.length);
         }, "SELECT version, data FROM signer_log ORDER BY version").forEach(this::count);
-        return List.copyOf(current.values());
+        return current.values().stream().map(Sized::row).toList();
     }
 
     void append(Session session, long version, List<Row> changed) {
@@ -66,15 +74,20 @@ final class RowLog {
         }
         Map<Object, Row> rows = new LinkedHashMap<>();
         changed.forEach(row -> rows.put(row.key(), row));
-        rows.values().forEach(this::remember);
+        
         rows.keySet().forEach(remaining::remove);
         boolean appendsSnapshot = snapshotting && (!remaining.isEmpty() || version == snapshotVersion);
         for (int i = 0; i < SNAPSHOT_ROWS_PER_COMMIT && !remaining.isEmpty(); i++) {
             Object key = remaining.removeFirst();
-            rows.put(key, current.get(key));
+            rows.put(key, current.get(key).row);
         }
         if (!rows.isEmpty()) {
-            byte[] data = LogRecord.CODEC.encode(new LogRecord(List.copyOf(rows.values())));
+            List<Bytes> encoded = new ArrayList<>();
+            for (Row row : rows.values()) {
+                encoded.add(Bytes.wrap(LogRecord.ROW.encode(row)));
+                remember(row, encoded.getLast());
+            }
+            byte[] data = LogRecord.CODEC.encode(new LogRecord(encoded));
             session.defer("INSERT INTO signer_log (version, data) VALUES (?, ?)", version, data);
             count(new Stored(version, data.length));
             snapshotBytes += appendsSnapshot ? data.length : 0;
@@ -101,8 +114,15 @@ final class RowLog {
         return !records.isEmpty() && records.getFirst().version < snapshotVersion;
     }
 
-    private void remember(Row row) {
-        current.compute(row.key(), (_, _) -> row.isEmpty() ? null : row);
+    private void remember(Row row, Bytes encoded) {
+        int size = row.isEmpty() ? 0 : encoded.length() + BYTES_PER_ROW;
+        Sized before = row.isEmpty() ? current.remove(row.key()) : current.put(row.key(), new Sized(row, size));
+        stateBytes += size - (before == null ? 0 : before.bytes);
+    }
+
+    /** Of the current rows. Any thread may ask. */
+    long stateBytes() {
+        return stateBytes;
     }
 
     private void count(Stored record) {

@@ -129,6 +129,11 @@ public final class SignerStore implements AutoCloseable {
         }
     }
 
+    /** Of the rows that are kept in memory, encoded. Any thread may ask. */
+    public long stateBytes() {
+        return log.stateBytes();
+    }
+
     /** For a clean stop of the holder. */
     public void release() throws SQLException {
         lease.release(writer);

@@ -1,5 +1,7 @@
 package lnhub.node.signer.wire;
 
+import lnhub.protocol.units.ChannelRef;
+
 /** What only a caller with the signer's own certificate may ask. */
 public sealed interface OperatorCall {
 
@@ -11,6 +13,10 @@ public sealed interface OperatorCall {
     }
 
     record Resume() implements OperatorCall {
+    }
+
+    /** The reply has our latest commitment, signed. From then on the channel revokes nothing. */
+    record SignCommitment(ChannelRef channel) implements OperatorCall {
     }
 
     /** The reply has the channels. */

@@ -102,7 +102,7 @@ class FailoverTest extends SignerFixture {
     void anotherNodesDatabaseFailsTheStart() throws IOException {
         start();
 
-        assertThatThrownBy(() -> SignerCore.start(new CoreSettings(database, KEYS, "mainnet", POLICY), _ -> null))
+        assertThatThrownBy(() -> SignerCore.start(new CoreSettings(database, KEYS, "mainnet", POLICY, 0), _ -> null))
                 .isInstanceOf(IllegalStateException.class).hasMessageContaining("is that of node " + NODE);
     }
 

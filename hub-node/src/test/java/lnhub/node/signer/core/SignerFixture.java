@@ -58,6 +58,7 @@ abstract class SignerFixture {
     Database database;
     TlsFiles signerFiles;
     TlsFiles hubFiles;
+    long maxStateBytes = Long.MAX_VALUE;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
     static final class Chain implements SignerChain {
@@ -144,7 +145,8 @@ abstract class SignerFixture {
     }
 
     Running start(Database on, Chain chain) throws IOException {
-        SignerCore core = closing(SignerCore.start(new CoreSettings(on, KEYS, NETWORK, POLICY), _ -> chain));
+        SignerCore core = closing(
+                SignerCore.start(new CoreSettings(on, KEYS, NETWORK, POLICY, maxStateBytes), _ -> chain));
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         return closing(new Running(core, new SignerServer(core, anyPort, signerFiles), chain));
     }

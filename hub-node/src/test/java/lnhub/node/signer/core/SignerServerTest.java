@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import lnhub.node.Await;
 import lnhub.node.signer.client.SignerClient;
@@ -24,6 +25,7 @@ import lnhub.node.signer.wire.Call;
 import lnhub.node.signer.wire.Frame;
 import lnhub.node.signer.wire.OperatorCall;
 import lnhub.node.signer.wire.OperatorClient;
+import lnhub.node.signer.wire.OperatorReply;
 import lnhub.node.signer.wire.Reply;
 import lnhub.node.signer.wire.TlsFiles;
 import lnhub.node.signer.wire.Wire;
@@ -214,5 +216,30 @@ class SignerServerTest extends SignerFixture {
     private static void assertRefused(SignerAnswer answer, Rule rule) {
         assertThat(answer).isInstanceOfSatisfying(SignerAnswer.Refused.class,
                 refused -> assertThat(refused.rule()).as(refused.reason()).isEqualTo(rule));
+    }
+
+    @Test
+    void aHubThatFillsItsMemoryIsTurnedAwayWhileBlocksAreStillConnected() throws IOException {
+        maxStateBytes = 1_000;
+        Running signer = start().serving();
+        SignerClient client = connect(signer.server().address());
+        AtomicInteger input = new AtomicInteger();
+        Await.until("the signer to be full", () -> {
+            client.ask(reserve(input.incrementAndGet(), 1));
+            return signer.core().whyNotServing().isPresent();
+        });
+
+        Await.until("the hub to be turned away", () -> client.status().isEmpty());
+        Await.get(signer.decisions().decide(rules -> rules.connect(7, Bytes32.ZEROES, List.of())));
+        OperatorReply reply = operate(signer, new OperatorCall.GetStatus());
+        assertThat(reply.whyNotServing().orElseThrow()).contains("outgrown the heap");
+        assertThat(reply.status().orElseThrow().accounts().height()).isEqualTo(7);
+
+        signer.close();
+        Running restarted = start();
+        Await.until("it to be full still", () -> restarted.core().whyNotServing().orElse("").contains("outgrown"));
+        restarted.close();
+        maxStateBytes = 1_000_000;
+        assertGranted(connect(start().server().address()).ask(reserve(0, 1)));
     }
 }

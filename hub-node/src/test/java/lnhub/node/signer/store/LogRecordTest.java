@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import lnhub.node.signer.codec.Samples;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.signer.rules.Row;
+import lnhub.protocol.units.Bytes;
 import org.junit.jupiter.api.Test;
 
 /** What a signer has stored stays readable. {@code -Dgolden.write=true} writes the file of a new format. */
@@ -16,8 +17,10 @@ class LogRecordTest {
 
     @Test
     void theStoredFormatHasNotChanged() throws IOException {
-        byte[] sample = LogRecord.CODEC.encode(new LogRecord(Samples.of(Row.class)));
-        String now = LogRecord.CODEC.shape() + "sha256 of a sample: " + Hashes.sha256(sample).toHex() + "\n";
+        byte[] sample = LogRecord.CODEC.encode(new LogRecord(
+                Samples.of(Row.class).stream().map(LogRecord.ROW::encode).map(Bytes::wrap).toList()));
+        String now = LogRecord.CODEC.shape() + LogRecord.ROW.shape() + "sha256 of a sample: "
+                + Hashes.sha256(sample).toHex() + "\n";
         if (Boolean.getBoolean("golden.write") && !Files.exists(GOLDEN)) {
             Files.createDirectories(GOLDEN.getParent());
             Files.writeString(GOLDEN, now);
