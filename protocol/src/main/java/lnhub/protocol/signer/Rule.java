@@ -14,7 +14,7 @@ public enum Rule {
     KNOWN_CHANNEL,
     /** A commitment follows from its predecessor by adds, fulfils and fails, or repeats one that is not revoked. */
     NEXT_COMMITMENT,
-    /** A feerate that we pay without a budget is at most a multiple of the signer's estimate. */
+    /** A feerate that we pay without a budget is at most a multiple of the signer's estimate, and none is too low. */
     FEERATE,
     /** The peer's signature of our commitment is valid. */
     PEER_SIGNATURE,

@@ -28,6 +28,7 @@ import lnhub.protocol.units.Bytes32;
 record CommitmentRules(Draft draft, ChannelDraft channel) {
     /** Those of four full commitments, and as many reserved as one side can have. */
     private static final int MAX_HTLCS = 4 * CommitmentSpec.MAX_HTLCS + ChannelPolicy.MAX_ACCEPTED_HTLCS;
+    private static final int MIN_FEERATE_PER_KW = 250;
 
     void reserve(SignerRequest.ReserveHtlcs request) {
         long signed = channel.versions(Side.REMOTE).getLast().number();
@@ -261,5 +262,12 @@ record CommitmentRules(Draft draft, ChannelDraft channel) {
         if (channel.params.funder() && !isKnown && feeratePerKw > channel.approvedFeeratePerKw) {
             draft.requireFeerate(feeratePerKw);
         }
+        requireRelayed(draft, channel.params.format(), feeratePerKw);
+    }
+
+    /** Else only a miner would take our commitment, and a peer that never closes could ask for a ransom. */
+    static void requireRelayed(Draft draft, CommitmentFormat format, int feeratePerKw) {
+        draft.require(Rule.FEERATE, !format.funderPaysFee() || feeratePerKw >= MIN_FEERATE_PER_KW,
+                "a commitment at %d sat/kw would not be relayed", feeratePerKw);
     }
 }

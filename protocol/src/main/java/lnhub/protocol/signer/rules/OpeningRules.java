@@ -34,6 +34,8 @@ import lnhub.protocol.units.ShortChannelId;
 record OpeningRules(Draft draft) {
     /** Two weeks, the most that any implementation asks for by default. */
     private static final int MAX_TO_SELF_DELAY = 2016;
+    /** BOLT 3, "Dust Limits": a commitment with a smaller output is not relayed. */
+    private static final int MIN_DUST_LIMIT_SAT = 354;
 
     void add(ChannelRef ref, SignerRequest.AddChannel request) {
         ChannelParams params = request.params();
@@ -52,6 +54,7 @@ record OpeningRules(Draft draft) {
         draft.require(Rule.KNOWN_CHANNEL, params.ref().equals(ref) && funding.localKey().equals(keys.fundingKey())
                 && params.local().basepoints().equals(keys.basepoints()), "the channel does not have our keys");
         checkLimits(params);
+        CommitmentRules.requireRelayed(draft, params.format(), request.feeratePerKw());
         checkFunding(funding);
         ChannelDraft channel = draft.edit(new SignedChannel(params, draft.state.height(),
                 List.of(SignedFunding.first(funding)), List.of(ours), List.of(theirs), SecretStore.EMPTY, List.of(),
@@ -68,6 +71,8 @@ record OpeningRules(Draft draft) {
         draft.require(Rule.CHANNEL_LIMITS, peerWaits >= draft.policy.minToSelfDelay(), "a to_self_delay of %d blocks"
                 + " is too short to punish a breach: min-to-self-delay is %d", peerWaits,
                 draft.policy.minToSelfDelay());
+        draft.require(Rule.CHANNEL_LIMITS, params.local().dustLimitSat() >= MIN_DUST_LIMIT_SAT,
+                "a dust limit of %d sat is below %d", params.local().dustLimitSat(), MIN_DUST_LIMIT_SAT);
         Basepoints points = params.remote().basepoints();
         // Else no penalty could be built, and the block with a breach could never be connected.
         if (!Stream.of(points.revocation(), points.payment(), points.delayedPayment(), points.htlc())

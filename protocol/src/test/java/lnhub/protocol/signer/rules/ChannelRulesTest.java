@@ -35,6 +35,19 @@ class ChannelRulesTest extends RulesFixture {
         assertThat(refusal(hub.ask(funded.ref, new SignerRequest.ApproveFeerate(feeratePerKw)))).isEqualTo(refusal);
     }
 
+    @ParameterizedTest(name = "{0} sat/kw: {1}")
+    @CsvSource({"250, ", "249, FEERATE"})
+    void aCommitmentPaysWhatIsRelayed(int feeratePerKw, Rule refusal) {
+        assertThat(refusal(accepted.setFeerate(feeratePerKw))).isEqualTo(refusal);
+    }
+
+    @ParameterizedTest(name = "{0} sat: {1}")
+    @CsvSource({"354, ", "353, CHANNEL_LIMITS"})
+    void ourCommitmentHasNoDustOutput(long dustLimitSat, Rule refusal) {
+        assertThat(refusal(openings.open(false, 0, Openings.withSide("local", "dustLimitSat", dustLimitSat))
+                .isPresent())).isEqualTo(refusal);
+    }
+
     @Test
     void aSpliceIsLockedOnlyOnceItIsBuried() {
         Splicings splices = new Splicings(hub);
