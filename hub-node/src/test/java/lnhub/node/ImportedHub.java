@@ -68,6 +68,10 @@ final class ImportedHub implements AutoCloseable {
         return folders.getFirst();
     }
 
+    List<Path> folders() {
+        return folders;
+    }
+
     // --- import-lnd ---
 
     Cli.Result check(Path lnddir) throws IOException {
