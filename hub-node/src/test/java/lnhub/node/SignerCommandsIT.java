@@ -148,6 +148,23 @@ class SignerCommandsIT {
     }
 
     @Test
+    void aPaymentWaitsWhileItIsAwayAndNoChannelCloses() throws Exception {
+        OutPoint funding = open();
+        String invoice = new Cli(hub).invoice("--amt 1000");
+        signer.stop();
+
+        var payment = TestPayments.pay(alice, invoice, 600_000);
+        Await.until("the channel to give up waiting, and restart", () -> new Cli(alice).ask("listchannels")
+                .path("channels").valueStream().noneMatch(channel -> channel.path("active").asBoolean()));
+        assertThat(payment).isNotDone();
+        signer.start();
+
+        assertThat(Await.get(payment).status()).isEqualTo(PaymentStatus.SUCCEEDED);
+        assertThat(network.isUnspent(funding)).isTrue();
+        assertThat(signer.status().path("refusals")).isEmpty();
+    }
+
+    @Test
     void withoutItsBitcoindItRefusesNewHtlcsAndStillSignsAForceClose() throws Exception {
         OutPoint funding = open();
         signer.stop();

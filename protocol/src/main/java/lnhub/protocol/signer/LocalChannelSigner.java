@@ -39,6 +39,11 @@ public final class LocalChannelSigner implements ChannelPublicKeys, ClaimSigner 
     private final ChannelKeys keys;
     /** Of the commitment that was asked for last; null before. Two threads may both derive it. */
     private PerCommitment.Branch branch;
+    /** The same of its secret, which keeps its point. */
+    private NumberedKey lastKey;
+
+    private record NumberedKey(long number, PrivateKey key) {
+    }
 
     public LocalChannelSigner(ChannelKeys keys) {
         this.keys = keys;
@@ -91,7 +96,23 @@ public final class LocalChannelSigner implements ChannelPublicKeys, ClaimSigner 
 
     @Override
     public PublicKey commitmentPoint(long number) {
-        return PrivateKey.wrap(commitmentSecret(number).toArray()).publicKey();
+        return perCommitmentKey(number).publicKey();
+    }
+
+    private PrivateKey perCommitmentKey(long number) {
+        NumberedKey known = lastKey;
+        if (known == null || known.number != number) {
+            known = new NumberedKey(number, PrivateKey.wrap(commitmentSecret(number).toArray()));
+            lastKey = known;
+        }
+        return known.key;
+    }
+
+    /** Faster than with public keys alone. @throws IllegalArgumentException if there can be no such commitment */
+    public boolean isSignedByPeer(SignerRequest.ValidateLocalCommitment request) {
+        CommitmentTerms terms = request.terms();
+        return request.isSigned(Commitment.build(terms.params(), CommitmentKeys.byHolder(
+                perCommitmentKey(terms.number()), terms.holder(), terms.other()), terms.number(), terms.spec()));
     }
 
     private SignerAnswer.Point point(long number) {

@@ -5,10 +5,12 @@ import java.util.Optional;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.claims.Claim;
 import lnhub.protocol.crypto.PublicKey;
+import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.interactivetx.SharedTransaction;
 import lnhub.protocol.tower.Breach;
 import lnhub.protocol.transactions.ClosingTransaction;
+import lnhub.protocol.transactions.Commitment;
 import lnhub.protocol.transactions.CommitmentHtlc;
 import lnhub.protocol.transactions.CommitmentTerms;
 import lnhub.protocol.transactions.FundingOutput;
@@ -38,6 +40,10 @@ public sealed interface SignerRequest {
      */
     record ValidateLocalCommitment(CommitmentTerms terms, List<Long> fulfilled, Signature signature,
             List<Signature> htlcSignatures) implements SignerRequest {
+        /** @param built from its terms */
+        public boolean isSigned(Commitment built) {
+            return Secp256k1.verify(built.sighash(), signature, terms.params().otherFundingKey());
+        }
     }
 
     /** Answered with a {@link SignerAnswer.Revocation}. */

@@ -26,7 +26,7 @@ import lnhub.protocol.wallet.LocalWalletSigner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers a hub's requests during one {@link Term}: look up, decide, commit, sign. Only deciding is serial. */
+/** Answers a hub's requests during one {@link Term}: verify, decide, commit, sign. Only deciding is serial. */
 final class ActiveSigner implements AutoCloseable {
     static final String FULL = "its state has outgrown the heap. Start it with a larger -Xmx in HUB_JAVA_OPTS; if the"
             + " node has not grown, suspect a break-in";
@@ -101,11 +101,26 @@ final class ActiveSigner implements AutoCloseable {
             return CompletableFuture.supplyAsync(
                     () -> requests.stream().map(request -> signed(asker, () -> sign.apply(request))).toList(), signing);
         }
-        return answer(asker, requests, Rules::inputs, (rules, request) -> rules.decide(channel, request), sign);
+        CompletableFuture<List<SignerRequest>> signedByPeer =
+                requests.stream().noneMatch(SignerRequest.ValidateLocalCommitment.class::isInstance)
+                ? CompletableFuture.completedFuture(List.of()) : CompletableFuture.supplyAsync(
+                        () -> requests.stream().filter(request -> isSignedByPeer(channel, request)).toList(), signing);
+        return answer(asker, requests, lookUp(requests, Rules::inputs).thenCombine(signedByPeer, Facts::new),
+                (rules, request) -> rules.decide(channel, request), sign);
     }
 
     CompletableFuture<List<SignerAnswer>> ask(WalletRequest request) {
-        return answer("the wallet", List.of(request), Rules::inputs, Rules::decide, wallet::answer);
+        return answer("the wallet", List.of(request), lookUp(List.of(request), Rules::inputs)
+                .thenApply(outputs -> new Facts(outputs, List.of())), Rules::decide, wallet::answer);
+    }
+
+    private boolean isSignedByPeer(ChannelRef channel, SignerRequest request) {
+        try {
+            return request instanceof SignerRequest.ValidateLocalCommitment ours
+                    && channels.of(channel).isSignedByPeer(ours);
+        } catch (RuntimeException malformed) {
+            return false;
+        }
     }
 
     /** Asked for as a hub would, so that the rules remember it. */
@@ -125,10 +140,10 @@ final class ActiveSigner implements AutoCloseable {
     }
 
     private <R> CompletableFuture<List<SignerAnswer>> answer(String asker, List<R> requests,
-            Function<R, List<OutPoint>> inputs, BiFunction<Rules, R, Outcome> decide, Function<R, SignerAnswer> sign) {
-        return lookUp(requests.stream().flatMap(request -> inputsOrNone(request, inputs).stream()).toList())
-                .thenCompose(outputs -> term.commit(() -> requests.stream()
-                        .map(request -> term.step(outputs, rules -> decided(() -> decide.apply(rules, request))))
+            CompletableFuture<Facts> found, BiFunction<Rules, R, Outcome> decide, Function<R, SignerAnswer> sign) {
+        return found
+                .thenCompose(facts -> term.commit(() -> requests.stream()
+                        .map(request -> term.step(facts, rules -> decided(() -> decide.apply(rules, request))))
                         .map(Outcome::refusal).toList()))
                 .thenApplyAsync(refused -> IntStream.range(0, requests.size())
                         .mapToObj(i -> refused.get(i).isPresent() ? refusals.note(asker, refused.get(i).get())
@@ -145,7 +160,9 @@ final class ActiveSigner implements AutoCloseable {
     }
 
     /** If bitcoind fails, the rules refuse for unknown inputs, and the hub asks again. */
-    private CompletableFuture<Map<OutPoint, TransactionOutput>> lookUp(List<OutPoint> inputs) {
+    private <R> CompletableFuture<Map<OutPoint, TransactionOutput>> lookUp(List<R> requests,
+            Function<R, List<OutPoint>> inputsOf) {
+        List<OutPoint> inputs = requests.stream().flatMap(request -> inputsOrNone(request, inputsOf).stream()).toList();
         return inputs.isEmpty() ? CompletableFuture.completedFuture(Map.of())
                 : CompletableFuture.supplyAsync(() -> chain.outputs(inputs), lookups).exceptionally(failure -> {
                     LOG.debug("bitcoind has not looked up {} inputs", inputs.size(), failure);

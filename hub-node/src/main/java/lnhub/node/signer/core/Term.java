@@ -2,7 +2,6 @@ package lnhub.node.signer.core;
 
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,9 +15,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import lnhub.node.signer.store.SignerStore;
 import lnhub.protocol.claims.RevokedHtlc;
-import lnhub.protocol.signer.rules.Rules;
 import lnhub.protocol.signer.ChannelPublicKeys;
+import lnhub.protocol.signer.SignerRequest;
+import lnhub.protocol.signer.rules.Outcome;
 import lnhub.protocol.signer.rules.Row;
+import lnhub.protocol.signer.rules.Rules;
 import lnhub.protocol.signer.rules.SignerContext;
 import lnhub.protocol.signer.rules.SignerPolicy;
 import lnhub.protocol.signer.rules.SignerState;
@@ -26,7 +27,6 @@ import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
-import lnhub.protocol.signer.rules.Outcome;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,13 +71,13 @@ final class Term implements Decisions {
 
     @Override
     public CompletableFuture<Outcome> decide(Function<Rules, Outcome> decision) {
-        return commit(() -> step(Map.of(), decision));
+        return commit(() -> step(Facts.NONE, decision));
     }
 
     @Override
     public <T> CompletableFuture<T> read(BiFunction<Rules, SignerState, T> query) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        submit(result, () -> result.complete(query.apply(new Rules(state, new Context(Map.of())), state)));
+        submit(result, () -> result.complete(query.apply(new Rules(state, new Context(Facts.NONE)), state)));
         return result;
     }
 
@@ -91,9 +91,8 @@ final class Term implements Decisions {
         return result;
     }
 
-    /** @param outputs what bitcoind has said of the inputs that the decision may ask for */
-    Outcome step(Map<OutPoint, TransactionOutput> outputs, Function<Rules, Outcome> decision) {
-        Outcome outcome = decision.apply(new Rules(state, new Context(outputs)));
+    Outcome step(Facts facts, Function<Rules, Outcome> decision) {
+        Outcome outcome = decision.apply(new Rules(state, new Context(facts)));
         apply(outcome.rows());
         commits.stage(outcome.rows());
         return outcome;
@@ -155,11 +154,11 @@ final class Term implements Decisions {
     }
 
     private final class Context implements SignerContext {
-        private final Map<OutPoint, TransactionOutput> outputs;
+        private final Facts facts;
         private final long nowMs = System.currentTimeMillis();
 
-        Context(Map<OutPoint, TransactionOutput> outputs) {
-            this.outputs = outputs;
+        Context(Facts facts) {
+            this.facts = facts;
         }
 
         @Override
@@ -189,7 +188,12 @@ final class Term implements Decisions {
 
         @Override
         public Optional<TransactionOutput> output(OutPoint outPoint) {
-            return Optional.ofNullable(outputs.get(outPoint));
+            return Optional.ofNullable(facts.outputs().get(outPoint));
+        }
+
+        @Override
+        public boolean isSignedByPeer(ChannelRef channel, SignerRequest.ValidateLocalCommitment request) {
+            return facts.signedByPeer().stream().anyMatch(signed -> signed == request);
         }
 
         @Override

@@ -59,6 +59,10 @@ public final class SignerStore implements AutoCloseable {
             for (String statement : SCHEMA) {
                 writer.update(statement);
             }
+            if (writer.isPostgresql()) {
+                // Keys and hashes do not compress, and trying would be much of a commit's cost.
+                writer.update("ALTER TABLE signer_log ALTER data SET STORAGE EXTERNAL");
+            }
         }
         writer.update("INSERT INTO signer_lease (id, owner, format, holder, version) SELECT 1, ?, ?, ?, 0"
                 + " WHERE NOT EXISTS (SELECT 1 FROM signer_lease)", owner, LogRecord.FORMAT, Lease.NOBODY);

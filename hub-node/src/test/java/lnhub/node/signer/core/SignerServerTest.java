@@ -30,20 +30,33 @@ import lnhub.node.signer.wire.Reply;
 import lnhub.node.signer.wire.TlsFiles;
 import lnhub.node.signer.wire.Wire;
 import lnhub.ops.access.SignerCertificates;
+import lnhub.protocol.channel.commitment.ChannelParams;
+import lnhub.protocol.channel.commitment.SideParams;
+import lnhub.protocol.crypto.Secp256k1;
+import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.signer.LocalChannelSigner;
 import lnhub.protocol.signer.Rule;
 import lnhub.protocol.signer.SignerAnswer;
 import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.signer.SignerStatus;
 import lnhub.protocol.signer.WalletRequest;
+import lnhub.protocol.transactions.ChannelKeys;
+import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.CommitmentSpec;
+import lnhub.protocol.transactions.CommitmentTerms;
+import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.transactions.PerCommitment;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.transactions.UnsignedTransaction;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.wallet.LocalWalletSigner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may ask the signer what, and how it answers. */
 @Tag("ci")
@@ -241,5 +254,33 @@ class SignerServerTest extends SignerFixture {
         restarted.close();
         maxStateBytes = 1_000_000;
         assertGranted(connect(start().server().address()).ask(reserve(0, 1)));
+    }
+
+    @ParameterizedTest(name = "signed by the peer: {0}")
+    @ValueSource(booleans = {true, false})
+    void ourCommitmentNeedsThePeersSignature(boolean byPeer) throws IOException {
+        ChannelKeys ours = KEYS.channelKeys(CHANNEL);
+        ChannelKeys peer = KEYS.channelKeys(new ChannelRef(Bytes32.fromHex("08".repeat(32))));
+        ChannelParams params = new ChannelParams(CHANNEL, CHANNEL.value(), NODE, NODE, false, false,
+                CommitmentFormat.ANCHORS, side(ours), side(peer), 3, true, Bytes.EMPTY);
+        FundingOutput funding = new FundingOutput(new OutPoint(Bytes32.ZEROES, 0), 1_000_000,
+                ours.funding().publicKey(), peer.funding().publicKey());
+        CommitmentTerms terms = new CommitmentTerms(params.localCommitment(funding), ours.basepoints(),
+                peer.basepoints(), 0, new CommitmentSpec(0, 1_000_000_000, 253, List.of()));
+        Signature signature = Secp256k1.sign(terms.build(PerCommitment.point(ours.commitmentSeed(), 0)).sighash(),
+                (byPeer ? peer : ours).funding());
+
+        List<SignerAnswer> answers = Await.get(connect(start().server().address()).ask(CHANNEL, List.of(
+                new SignerRequest.AddChannel(params, funding, 0, 253, NODE),
+                new SignerRequest.ValidateLocalCommitment(terms, List.of(), signature, List.of()))));
+
+        assertThat(answers).filteredOn(SignerAnswer.Refused.class::isInstance)
+                .map(answer -> ((SignerAnswer.Refused) answer).rule())
+                .isEqualTo(byPeer ? List.of() : List.of(Rule.PEER_SIGNATURE));
+    }
+
+    private static SideParams side(ChannelKeys keys) {
+        return new SideParams(keys.basepoints(), 354, Long.MAX_VALUE, 0, 1, POLICY.minToSelfDelay(), 30,
+                Optional.empty());
     }
 }

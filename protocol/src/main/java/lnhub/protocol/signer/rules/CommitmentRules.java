@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.signer.Rule;
 import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.signer.Unsigned;
@@ -116,8 +115,8 @@ record CommitmentRules(Draft draft, ChannelDraft channel) {
                 .orElseGet(() -> draft.context.keys(channel.params.ref()).commitmentPoint(number));
         SignedFunding funding = follow(Side.LOCAL, terms, request.fulfilled(), point);
         if (funding.validated() < number) {
-            draft.require(Rule.PEER_SIGNATURE, Secp256k1.verify(terms.build(point).sighash(), request.signature(),
-                    funding.output().remoteKey()), "the peer's signature of our commitment %d is invalid", number);
+            draft.require(Rule.PEER_SIGNATURE, draft.context.isSignedByPeer(channel.params.ref(), request),
+                    "the peer's signature of our commitment %d is invalid", number);
             channel.put(funding.validated(number, request.signature()));
         }
     }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.signer.ChannelPublicKeys;
+import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.transactions.TransactionOutput;
 import lnhub.protocol.units.Bytes;
@@ -30,6 +31,11 @@ public interface SignerContext {
     Optional<TransactionOutput> output(OutPoint outPoint);
 
     ChannelPublicKeys keys(ChannelRef channel);
+
+    /** Whether the signature is that of the other funding key in the request's terms. It needs no state. */
+    default boolean isSignedByPeer(ChannelRef channel, SignerRequest.ValidateLocalCommitment request) {
+        return request.isSigned(request.terms().build(keys(channel).commitmentPoint(request.terms().number())));
+    }
 
     /** At least those of the channel's {@link Row.RevokedHtlcs} that were in this commitment of the peer's. */
     List<RevokedHtlc> revokedHtlcs(ChannelRef channel, long commitmentNumber);
