@@ -32,8 +32,20 @@ public sealed interface SignerAnswer {
     record SignedMessage(Bytes signature) implements SignerAnswer {
     }
 
-    /** Only from a validating signer, and to any request. Nothing has changed. */
-    record Refused(Rule rule, String reason) implements SignerAnswer {
+    /**
+     * Only from a validating signer, and to any request. Nothing has changed.
+     *
+     * @param outdated whether the channel has gone past the request, as when its former host wakes from a freeze
+     */
+    record Refused(Rule rule, String reason, boolean outdated) implements SignerAnswer {
+        public Refused(Rule rule, String reason) {
+            this(rule, reason, false);
+        }
+
+        /** Whether an honest hub gets it too, so that it is no reason for an alert. */
+        public boolean isExpected() {
+            return outdated || rule.awaitsChain();
+        }
         /** For the operator. */
         public String text() {
             return "the signer refuses (" + rule.label() + "): " + reason;

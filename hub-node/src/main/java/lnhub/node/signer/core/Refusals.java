@@ -32,15 +32,16 @@ final class Refusals {
     /** @return with a reason that is short and printable: it may quote the hub, and the operator's terminal shows it */
     synchronized SignerAnswer.Refused note(Object asker, SignerAnswer.Refused raw) {
         SignerAnswer.Refused refused = new SignerAnswer.Refused(raw.rule(), raw.reason()
-                .substring(0, Math.min(raw.reason().length(), MAX_REASON_CHARACTERS)).replaceAll("[^ -~]", "?"));
+                .substring(0, Math.min(raw.reason().length(), MAX_REASON_CHARACTERS)).replaceAll("[^ -~]", "?"),
+                raw.outdated());
         long nowMs = System.currentTimeMillis();
-        if (!refused.rule().awaitsChain()) {
+        if (!refused.isExpected()) {
             counts.merge(refused.rule().label(), 1L, Long::sum);
             last = Optional.of(new SignerStatus.Refusal(nowMs, refused));
         }
         if (Math.abs(nowMs - loggedAtMs.getOrDefault(refused.rule(), 0L)) >= LOG_INTERVAL_MS) {
             loggedAtMs.put(refused.rule(), nowMs);
-            LOG.atLevel(refused.rule().awaitsChain() ? Level.INFO : Level.WARN).log("{}: {}", asker, refused.text());
+            LOG.atLevel(refused.isExpected() ? Level.INFO : Level.WARN).log("{}: {}", asker, refused.text());
         }
         return refused;
     }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.signer.Rule;
+import lnhub.protocol.signer.SignerAnswer;
 import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.signer.Unsigned;
 import lnhub.protocol.signer.rules.SignedChannel.Version;
@@ -34,6 +35,7 @@ record CommitmentRules(Draft draft, ChannelDraft channel) {
         if (request.htlcs().isEmpty() && request.signedNumber() != signed) {
             return;
         }
+        requireCurrent(request.signedNumber(), signed);
         draft.require(Rule.NEXT_COMMITMENT, request.signedNumber() == signed,
                 "the peer's commitment %d was signed last, not %d", signed, request.signedNumber());
         Set<CommitmentHtlc> added = new HashSet<>(request.htlcs());
@@ -62,6 +64,7 @@ record CommitmentRules(Draft draft, ChannelDraft channel) {
     // --- the peer's commitments ---
 
     void signRemote(SignerRequest.SignRemoteCommitment request) {
+        requireCurrent(request.terms().number(), channel.versions(Side.REMOTE).getFirst().number());
         requireOpen();
         CommitmentTerms terms = request.terms();
         SignedFunding funding = follow(Side.REMOTE, terms, request.fulfilled(), request.perCommitmentPoint());
@@ -175,6 +178,13 @@ record CommitmentRules(Draft draft, ChannelDraft channel) {
 
     private void requireOpen() {
         draft.require(Rule.FINAL_CLOSE, channel.spend.isEmpty(), "the channel is closed on chain");
+    }
+
+    private static void requireCurrent(long number, long oldest) {
+        if (number < oldest) {
+            throw new Draft.Refusal(new SignerAnswer.Refused(Rule.NEXT_COMMITMENT,
+                    "the peer's commitment " + number + " has been replaced by " + oldest, true));
+        }
     }
 
     private void requireBounded() {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import lnhub.protocol.signer.Rule;
+import lnhub.protocol.signer.SignerAnswer;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
@@ -36,11 +37,15 @@ final class Draft {
     static final class Refusal extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        final Rule rule;
+        final transient SignerAnswer.Refused answer;
 
         Refusal(Rule rule, String reason) {
-            super(reason, null, false, false);
-            this.rule = rule;
+            this(new SignerAnswer.Refused(rule, reason));
+        }
+
+        Refusal(SignerAnswer.Refused answer) {
+            super(answer.reason(), null, false, false);
+            this.answer = answer;
         }
     }
 

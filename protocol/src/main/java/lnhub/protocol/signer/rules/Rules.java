@@ -112,7 +112,7 @@ public final class Rules {
         try {
             return Outcome.granted(rows(decision));
         } catch (Draft.Refusal refusal) {
-            return Outcome.refused(refusal.rule, refusal.getMessage());
+            return new Outcome(List.of(), Optional.of(refusal.answer));
         } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException malformed) {
             return Outcome.refused(Rule.KNOWN_CHANNEL, "the request is malformed: " + malformed.getMessage());
         }

@@ -2,11 +2,13 @@ package lnhub.protocol.signer.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.signer.Rule;
 import lnhub.protocol.signer.SignerRequest;
 import lnhub.protocol.signer.Unsigned;
+import lnhub.protocol.transactions.CommitmentTerms;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ShortChannelId;
@@ -46,6 +48,20 @@ class ChannelRulesTest extends RulesFixture {
     void ourCommitmentHasNoDustOutput(long dustLimitSat, Rule refusal) {
         assertThat(refusal(openings.open(false, 0, Openings.withSide("local", "dustLimitSat", dustLimitSat))
                 .isPresent())).isEqualTo(refusal);
+    }
+
+    @ParameterizedTest(name = "{0} from the latest: expected {1}")
+    @CsvSource({"-1, true", "2, false"})
+    void aFormerHostIsRefusedWithoutAnAlert(int ahead, boolean expected) {
+        assertThat(forward(100_000).end(true)).isTrue();
+        long number = funded.remote.number + ahead;
+        CommitmentTerms terms = funded.terms(Side.REMOTE, number, funded.remote.latest, funded.funding).orElseThrow();
+        for (SignerRequest request : List.of(
+                new SignerRequest.ReserveHtlcs(number, List.of(funded.htlc(true, 1_000, hub.newPaymentHash()))),
+                new SignerRequest.SignRemoteCommitment(terms, List.of(), terms.holder().htlc()))) {
+            assertThat(refusal(hub.ask(funded.ref, request))).isEqualTo(Rule.NEXT_COMMITMENT);
+            assertThat(hub.lastRefusal.orElseThrow().isExpected()).isEqualTo(expected);
+        }
     }
 
     @Test
