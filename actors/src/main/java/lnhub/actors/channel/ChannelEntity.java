@@ -153,6 +153,11 @@ public final class ChannelEntity extends EventSourcedBehavior<ChannelCommand, Ev
             return advance(state);
         }
         switch (message) {
+            case ChannelCommand.Tell(Command.OfferHtlc offer) when signer.validates() -> {
+                driver.submit(offer);
+                backlog.takeWhile(next -> next instanceof ChannelCommand.Tell(Command.OfferHtlc _))
+                        .forEach(next -> driver.submit(((ChannelCommand.Tell) next).command()));
+            }
             case ChannelCommand.Tell(Command command) -> driver.submit(command);
             case ChannelCommand.OfConnection event -> connections.receive(event, state).ifPresent(driver::submit);
             case ChannelCommand.Ask ask -> effects.admit(ask).ifPresent(driver::submit);

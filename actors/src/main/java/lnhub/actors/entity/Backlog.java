@@ -15,6 +15,7 @@ import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.SignalHandlerBuilder;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,6 +109,16 @@ public final class Backlog<C, E, S> extends BehaviorInterceptor<C, C> {
 
     public boolean isEmpty() {
         return waiting.isEmpty();
+    }
+
+    /** Removes the commands that are next in turn, as long as they are of this kind: the entity handles them now. */
+    public List<C> takeWhile(Predicate<C> kind) {
+        List<C> taken = new ArrayList<>();
+        while (!waiting.isEmpty() && kind.test(waiting.element())) {
+            subject.apply(waiting.element()).ifPresent(waitingFor::remove);
+            taken.add(waiting.remove());
+        }
+        return taken;
     }
 
     /** For the command that is being handled, by a handler that writes: it is handled again after that write. */

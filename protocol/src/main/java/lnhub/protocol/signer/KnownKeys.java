@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.CommitmentNumber;
@@ -20,7 +21,7 @@ public final class KnownKeys implements ChannelPublicKeys {
 
     private final SequencedMap<Long, PublicKey> points = new LinkedHashMap<>(MAX_POINTS, 1, true);
     private final Map<SignerRequest, Optional<String>> objections = new HashMap<>();
-    private final boolean validating;
+    private final Predicate<SignerRequest.Approval> mustAsk;
     private Optional<SignerAnswer.Keys> keys = Optional.empty();
 
     /** Ends a decision, which is made again once the signer has answered these. */
@@ -35,9 +36,9 @@ public final class KnownKeys implements ChannelPublicKeys {
         }
     }
 
-    /** @param validating whether the signer may object, and so must be asked for approvals */
-    public KnownKeys(boolean validating) {
-        this.validating = validating;
+    /** @param mustAsk whether the signer may object to it */
+    public KnownKeys(Predicate<SignerRequest.Approval> mustAsk) {
+        this.mustAsk = mustAsk;
     }
 
     public void learn(SignerRequest request, SignerAnswer answer) {
@@ -46,6 +47,10 @@ public final class KnownKeys implements ChannelPublicKeys {
                     answer instanceof SignerAnswer.Refused refused ? Optional.of(refused.text()) : Optional.empty());
         }
         learn(answer);
+    }
+
+    public boolean isAnswered(SignerRequest.Approval request) {
+        return objections.containsKey(request);
     }
 
     /** An approval holds for the decision that has asked for it. */
@@ -83,7 +88,7 @@ public final class KnownKeys implements ChannelPublicKeys {
 
     @Override
     public Optional<String> objection(SignerRequest.Approval request) {
-        if (validating && !objections.containsKey(request)) {
+        if (!isAnswered(request) && mustAsk.test(request)) {
             throw new Missing(request);
         }
         return objections.getOrDefault(request, Optional.empty());

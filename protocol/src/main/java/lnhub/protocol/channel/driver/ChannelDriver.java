@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Context;
@@ -86,7 +87,7 @@ public final class ChannelDriver {
     /** @param validating whether the signer may refuse, and remembers what it has granted */
     public ChannelDriver(ChannelState recovered, Decider decider, Function<ChannelPublicKeys, Context> contexts,
             NodeSigner nodeSigner, boolean validating) {
-        this.keys = new KnownKeys(validating);
+        this.keys = new KnownKeys(request -> validating && !reservation.covers(request));
         this.decider = decider;
         this.contexts = contexts;
         this.nodeSigner = nodeSigner;
@@ -112,6 +113,7 @@ public final class ChannelDriver {
         inputs.add(input);
     }
 
+    /** Offers that are submitted in a row, before {@link #next}, share one request to a validating signer. */
     public void submit(Command next) {
         submit(new Input.Tell(next));
     }
@@ -122,10 +124,11 @@ public final class ChannelDriver {
      */
     public Action next(ChannelState state, boolean busy) {
         while (effects.isEmpty() && (isUndecided || !inputs.isEmpty())) {
+            ChannelState latest = peersRevocation.map(step -> step.decision.appliedTo(state)).orElse(state);
             try {
-                decideNext(peersRevocation.map(step -> step.decision.appliedTo(state)).orElse(state), busy);
+                decideNext(latest, busy);
             } catch (KnownKeys.Missing missing) {
-                ask(missing);
+                ask(withNextOffers(missing.requests, latest));
             }
         }
         if (!unstored.isEmpty()) {
@@ -165,12 +168,30 @@ public final class ChannelDriver {
             // A signed splice ends the pause, and the HTLCs that have waited need approvals. Only its signature is
             // asked for again: an earlier reservation would replace a later one.
             effects.orElseThrow().removeIf(Effect.TellSigner.class::isInstance);
-            ask(missing);
+            ask(missing.requests);
         }
     }
 
-    private void ask(KnownKeys.Missing missing) {
-        schedule(missing.requests.stream().map(Effect.TellSigner::new).toList());
+    private void ask(List<SignerRequest> requests) {
+        schedule(requests.stream().map(Effect.TellSigner::new).toList());
+    }
+
+    /** If the signer refuses them together, this offer asks alone. */
+    private List<SignerRequest> withNextOffers(List<SignerRequest> missing, ChannelState state) {
+        if (!(missing.getFirst() instanceof SignerRequest.ReserveHtlcs asked)
+                || !(command instanceof Command.OfferHtlc) || !isOffer(inputs.peek())) {
+            return missing;
+        }
+        List<Command> offers = Stream.concat(Stream.of(command),
+                inputs.stream().takeWhile(ChannelDriver::isOffer).map(next -> ((Input.Tell) next).command())).toList();
+        SignerRequest.ReserveHtlcs all =
+                Reservation.extended(asked, offers, state, link, contexts.apply(new KnownKeys(_ -> false)));
+        return keys.isAnswered(all) ? missing : List.of(all);
+    }
+
+    
+    private static boolean isOffer(Input input) {
+        return input instanceof Input.Tell(Command.OfferHtlc _);
     }
 
     private void complete(ChannelState state, List<SignerAnswer> answers) {
@@ -229,7 +250,10 @@ public final class ChannelDriver {
     }
 
     private Decision take(ChannelState state, Decision decided) {
-        Decision decision = reservation.released(hasStored ? decided : Barrier.afterRecovery(state, decided));
+        Decision guarded = hasStored ? decided : Barrier.afterRecovery(state, decided);
+        boolean proposesOn = command instanceof Command.OfferHtlc && isOffer(inputs.peek())
+                && guarded.link().proposed().size() > link.proposed().size();
+        Decision decision = proposesOn ? guarded : reservation.released(guarded);
         keys.decided();
         link = decision.link();
         if (decision instanceof Decision.Recorded recorded) {

@@ -60,11 +60,15 @@ class ChannelDriverTest {
     }
 
     private void bobAdds(long payment) {
+        bob.tell(offer(payment));
+    }
+
+    private Command offer(long payment) {
         long expiry = TestNode.HEIGHT + 200;
         Bytes onion =
                 Onions.build(payment, List.of(Onions.last(pair.alice.node, AMOUNT_MSAT, expiry, payment))).onion();
-        bob.tell(new Command.OfferHtlc(new Offer(new Origin.Local(Onions.hash(payment), payment), 0, AMOUNT_MSAT,
-                Onions.hash(payment), expiry, onion)));
+        return new Command.OfferHtlc(new Offer(new Origin.Local(Onions.hash(payment), payment), 0, AMOUNT_MSAT,
+                Onions.hash(payment), expiry, onion));
     }
 
     // --- writes ---
@@ -289,6 +293,37 @@ class ChannelDriverTest {
 
         assertThat(bob.log).contains("send CommitmentSigned");
         assertThat(inFlightMsat(signer)).isEqualTo(AMOUNT_MSAT);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            all fit,          1 2 3,   3, 3,         3
+            one is repeated,  1 2 1 3, 3, 2 3,       3
+            the last is over, 1 2 3,   2, 3 1 3 2 3, 2""")
+    void offersInARowShareAReservation(String name, String payments, int budget, String asked, int proposed) {
+        ValidatingSigner signer = validate().limit("dailyBudgetSat", budget * AMOUNT_MSAT / 1000);
+        bob.requests.clear();
+        Stream.of(payments.split(" ")).map(Long::valueOf).map(this::offer).forEach(bob.driver::submit);
+        bob.run();
+
+        assertThat(bob.requests).map(request -> "" + ((SignerRequest.ReserveHtlcs) request).htlcs().size())
+                .containsExactly(asked.split(" "));
+        assertThat(bob.driver.link().proposed()).hasSize(proposed);
+        assertThat(inFlightMsat(signer)).isEqualTo(proposed * AMOUNT_MSAT);
+    }
+
+    @Test
+    void whatWasReservedAheadIsGivenBackWhenItsOfferIsRefused() {
+        ValidatingSigner signer = validate();
+        bob.signerIsAway = true;
+        Stream.of(offer(1), offer(2)).forEach(bob.driver::submit);
+        bob.run();
+        bob.signerIsAway = false;
+        pair.bob.node.height += 200;
+        bob.run();
+
+        assertThat(bob.driver.link().proposed()).isEmpty();
+        assertThat(inFlightMsat(signer)).isZero();
     }
 
     @Test

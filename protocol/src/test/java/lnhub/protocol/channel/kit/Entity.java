@@ -29,7 +29,7 @@ public final class Entity {
     public ChannelState state;
     public Link link = Link.DOWN;
     private long sequence;
-    private final KnownKeys keys = new KnownKeys(true);
+    private final KnownKeys keys = new KnownKeys(_ -> true);
     private final Reservation reservation = new Reservation();
 
     Entity(Journal journal) {

@@ -57,8 +57,15 @@ final class Host {
                 new LocalNodeSigner(node.keys.key), node.keys.validator.isPresent());
     }
 
+    private record Told(Command command) implements Arrival {
+        @Override
+        public Optional<Input> apply(Host host) {
+            return Optional.of(new Input.Tell(command));
+        }
+    }
+
     static Arrival told(Command command) {
-        return _ -> Optional.of(new Input.Tell(command));
+        return new Told(command);
     }
 
     static Arrival connected(int connection, Command.PeerFeatures features) {
@@ -145,7 +152,7 @@ final class Host {
                 break;
             }
             switch (action) {
-                case Action.Idle _ -> backlog.remove().apply(this).ifPresent(driver::submit);
+                case Action.Idle _ -> submitNext();
                 case Action.Store store -> alive = store(store.record()) && survives();
                 case Action.AskSigner(List<SignerRequest> requests) -> alive = ask(requests);
                 case Action.Run(List<Effect> effects) -> alive = run(effects);
@@ -153,6 +160,14 @@ final class Host {
         }
         running = false;
         return alive;
+    }
+
+    /** As the entity does: for a validating signer, with the offers that wait behind an offer. */
+    private void submitNext() {
+        boolean together = node.keys.validator.isPresent() && backlog.peek() instanceof Told(Command.OfferHtlc _);
+        do {
+            backlog.remove().apply(this).ifPresent(driver::submit);
+        } while (together && backlog.peek() instanceof Told(Command.OfferHtlc _));
     }
 
     private boolean store(Event.Recorded record) {
