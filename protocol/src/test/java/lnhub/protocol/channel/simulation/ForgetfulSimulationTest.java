@@ -14,7 +14,7 @@ class ForgetfulSimulationTest {
     /** As long as so many schedules without a chain takes one with it. */
     private static final int TIMES_AS_LONG = 10;
     private static final int MOST_SCHEDULES = 400;
-    private static final long SEED_FOR_TRUSTED_DATABASE = 104;
+    private static final long SEED_FOR_TRUSTED_DATABASE = 109;
     private static final long SEED_FOR_FORGETS_LOSS = 20;
 
     @Test

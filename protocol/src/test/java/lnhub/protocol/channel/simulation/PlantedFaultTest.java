@@ -25,14 +25,15 @@ class PlantedFaultTest {
     private static long knownSeed(Fault fault) {
         return switch (fault) {
             case EFFECTS_FIRST, SKIPPED_RESEND -> 1_000_000;
-            case EARLY_FAILURE, NO_FENCE, SWAPPED_RESEND, FORGOTTEN_PREIMAGE -> 1_000_004;
+            case EARLY_FAILURE, SWAPPED_RESEND, FORGOTTEN_PREIMAGE -> 1_000_004;
+            case NO_FENCE -> 1_000_009;
             case UNREPORTED_REVOCATION, UNREPORTED_SUCCESSOR, SECOND_VERSION -> 1_000_000;
-            case FORGOTTEN_OFFERS -> 1_000_005;
-            case UNRECORDED_CONNECTION -> 1_000_045;
-            case UNRECORDED_REFUSAL -> 1_000_023;
-            case EARLY_ACKNOWLEDGEMENT -> 1_000_235;
-            case FORGOTTEN_HISTORY -> 1_000_289;
-            case DELETED_FENCE -> 1_000_397;
+            case FORGOTTEN_OFFERS -> 1_000_020;
+            case UNRECORDED_CONNECTION -> 1_000_059;
+            case UNRECORDED_REFUSAL -> 1_000_065;
+            case EARLY_ACKNOWLEDGEMENT -> 1_000_283;
+            case FORGOTTEN_HISTORY -> 1_000_296;
+            case DELETED_FENCE -> 1_000_400;
             case NONE, TRUSTED_DATABASE, BOLTS_ALONE -> throw new IllegalArgumentException("not planted here");
         };
     }

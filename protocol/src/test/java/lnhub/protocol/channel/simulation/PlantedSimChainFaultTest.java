@@ -16,13 +16,12 @@ class PlantedSimChainFaultTest {
     /** A schedule that notices it; none is a seed of {@link ChainSimulationTest}. */
     private static long knownSeed(SimChainFault fault) {
         return switch (fault) {
-            case NO_MINIMUM -> 2_000_170;
-            case UNRECORDED_CLAIM, DEAF, NO_CLAIMS, SKIPPED_BLOCKS -> 2_000_171;
-            case ALL_OR_NOTHING, UNSEEN_PREIMAGE -> 2_000_173;
-            case NEVER_AGAIN -> 2_000_175;
-            case ANY_RATE -> 2_000_185;
+            case NO_MINIMUM, UNRECORDED_CLAIM, DEAF, NO_CLAIMS, SKIPPED_BLOCKS -> 2_000_171;
+            case ALL_OR_NOTHING -> 2_000_173;
+            case NEVER_AGAIN -> 2_000_178;
+            case ANY_RATE, UNSEEN_PREIMAGE -> 2_000_185;
             case FORGOTTEN_UNDOING -> 2_000_203;
-            case NO_DEPTH -> 2_000_202;
+            case NO_DEPTH -> 2_000_208;
             case NO_RECORDS -> 2_000_286;
             case URGENT_BY_HEIGHT -> 2_000_268;
             case HASTY -> 2_000_444;
