@@ -137,6 +137,10 @@ class SignerCommandsIT {
         }
 
         Await.until("the close", () -> !network.isUnspent(funding));
+        if (!peerCloses) {
+            // Our own commitment's delay. One block at a time, each would wait for the signer's next poll.
+            signer.mine(144);
+        }
         try (Operator operator = new Operator(hub.client())) {
             Await.until("the funds", () -> {
                 signer.mine(1);
