@@ -57,6 +57,17 @@ tests:
         exp_samples:
           - {labels: '{alertname="HubDatabaseUnsafe", reason="standby"}', value: 1}
 
+  - name: one channel stays full, and another was for a while
+    interval: 1m
+    input_series:
+      - {series: 'hub_channel_common_part_full{job="hub", instance="a", channel="1x1x1", peer="02"}', values: '1x30'}
+      - {series: 'hub_channel_common_part_full{job="hub", instance="a", channel="2x1x1", peer="03"}', values: '0x15 1x15'}
+    promql_expr_test:
+      - expr: count by (alertname, channel) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="HubChannelJammed", channel="1x1x1"}', value: 1}
+
   - name: payments find no room
     interval: 1m
     input_series:

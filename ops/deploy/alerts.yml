@@ -170,6 +170,16 @@ groups:
             If you expect this much, raise the limit on the signer's machine. Otherwise find out who spends:
             "hub listpayments" and "hub listchaintxns".
 
+      - alert: HubChannelJammed
+        expr: max by (job, channel, peer) (hub_channel_common_part_full) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Held HTLCs keep the common part of channel {{ $labels.channel }} full."
+          action: >-
+            Peers with a reputation still forward. "hub listchannels" shows where the HTLCs come from and go to. If new
+            peers hold them, close those channels; a large swap ends by itself.
+
       - alert: HubMemberUnreachable
         expr: max by (job) (hub_members{state="unreachable"}) > 0
         for: 2m

@@ -110,7 +110,8 @@ final class ApiAssembly implements AutoCloseable {
         metrics = new HubMetrics(new MetricSources(figures::now, figures::claims, feerates::minimum,
                 wallet::balance, members::list, towers::stats, process.databaseChecks(), actors.remoteSigner()));
         PageSources page = new PageSources(new PageSources.Node(nodeQueries::info, members::list, wallet::balance,
-                channels::open, channels::pending, towers::stats, actors.remoteSigner()),
+                channels::open, channels::pending, towers::stats, actors.remoteSigner(),
+                node.channels().all().reputations()),
                 new PageSources.Graph(aliases::peerAliases, policies::feeRates, graph::channel),
                 new PageSources.Forwards(history::htlcs, history::latest, history::failures),
                 new PageSources.Books(books::report, books::totalsSince, books::days),

@@ -44,7 +44,7 @@ public record ChannelServices(Identity identity, Settings settings, ChainAccess 
                 settings.policy(), keys, identity.nodeKey(), node.relay().from(ref), walletScript,
                 node.channels().policy(ref).cltvExpiryDelta(), node.localEntities().htlcs().roomOf(ref),
                 new Context.Capabilities(version.allows(Capability.INVOICE_RECEIPTS),
-                        version.allows(Capability.LONG_OUTCOMES)));
+                        version.allows(Capability.LONG_OUTCOMES), version.allows(Capability.ACCOUNTABLE_HTLCS)));
     }
 
     /**

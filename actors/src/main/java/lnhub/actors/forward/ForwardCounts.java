@@ -1,5 +1,6 @@
 package lnhub.actors.forward;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -47,6 +49,7 @@ public final class ForwardCounts {
 
     private final Function<ShortChannelId, Optional<NodeChannel>> channels;
     private final LongSupplier nanoTime;
+    private final BiConsumer<ForwardRecord, Duration> settled;
     private final CarriedByChannel carried = new CarriedByChannel();
     private final Map<Failure, LongAdder> failures = new ConcurrentHashMap<>();
     private final Durations durations = new Durations();
@@ -84,10 +87,15 @@ public final class ForwardCounts {
         }
     }
 
-    /** @param nanoTime a clock that only goes forward */
-    ForwardCounts(Function<ShortChannelId, Optional<NodeChannel>> channels, LongSupplier nanoTime) {
+    /**
+     * @param nanoTime a clock that only goes forward
+     * @param settled is told how long each settled forward took, if it began in this process
+     */
+    ForwardCounts(Function<ShortChannelId, Optional<NodeChannel>> channels, LongSupplier nanoTime,
+            BiConsumer<ForwardRecord, Duration> settled) {
         this.channels = channels;
         this.nanoTime = nanoTime;
+        this.settled = settled;
     }
 
     private static <K, V> Map<K, V> bounded() {
@@ -147,7 +155,7 @@ public final class ForwardCounts {
             switch (event) {
                 case Event.ForwardAssigned assigned when assigned.assignment() instanceof Assignment.ToChannel ->
                         began.putIfAbsent(place(funded, assigned.htlcId()), nanoTime.getAsLong());
-                case Event.SettlementRecorded settled -> ended(funded, settled.htlcId(), settled.settlement());
+                case Event.SettlementRecorded outcome -> ended(funded, outcome.htlcId(), outcome.settlement());
                 case Event.CommitmentSent sent -> sent.updates().forEach(update -> {
                     if (update instanceof Update.Remove remove) {
                         ended(funded, remove.id(), remove.settlement());
@@ -172,7 +180,9 @@ public final class ForwardCounts {
     private void earned(ForwardRecord forward) {
         Long start = began.remove(new Origin.Forwarded(forward.incoming(), forward.htlcId()));
         if (start != null) {
-            durations.add(nanoTime.getAsLong() - start);
+            long tookNanos = nanoTime.getAsLong() - start;
+            durations.add(tookNanos);
+            settled.accept(forward, Duration.ofNanos(tookNanos));
         }
         carried.of(forward.incoming()).came(forward);
         carried.of(forward.outgoing()).went(forward);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.limits.Usage;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.HopPayload;
@@ -61,5 +62,10 @@ public record HoldingRelay(Relay rules, BooleanSupplier programs, BooleanSupplie
     @Override
     public boolean haveSamePeer(ChannelRef one, ChannelRef other) {
         return rules.haveSamePeer(one, other);
+    }
+
+    @Override
+    public boolean admits(ChannelRef other, List<Usage> usages) {
+        return rules.admits(other, usages);
     }
 }

@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.limits.Usage;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.HopPayload;
@@ -120,6 +121,12 @@ public final class HubRelay implements Relay {
     public boolean haveSamePeer(ChannelRef one, ChannelRef other) {
         return one.equals(other) || one.isOfSamePeer(other)
                 && channels.get(one).map(NodeChannel::peer).equals(channels.get(other).map(NodeChannel::peer));
+    }
+
+    @Override
+    public boolean admits(ChannelRef other, List<Usage> usages) {
+        return incoming.flatMap(channels::get).map(own -> channels.reputations().admits(own.peer(),
+                channels.get(other).map(NodeChannel::peer), usages)).orElse(true);
     }
 
     /**

@@ -1,5 +1,6 @@
 package lnhub.actors.forward;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 import lnhub.protocol.channel.Capacity;
 import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
+import lnhub.protocol.channel.ForwardRecord;
 import lnhub.protocol.channel.Live;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.channel.limits.ClaimWeight;
@@ -40,6 +42,7 @@ public final class NodeChannels {
     private final ChannelRecords records = new ChannelRecords();
     private final ChannelUptimes uptimes;
     private final ForwardCounts forwards;
+    private final Reputations reputations = new Reputations();
     private final ConcurrentNavigableMap<ChannelRef, Seen> seen = new ConcurrentSkipListMap<>();
     private final Map<ChannelRef, NodeChannel> open = new ConcurrentHashMap<>();
     private final ChannelIndex index = new ChannelIndex();
@@ -67,7 +70,7 @@ public final class NodeChannels {
     public NodeChannels(RelayPolicy defaults, LongSupplier nanoTime) {
         this.defaults = defaults;
         this.uptimes = new ChannelUptimes(nanoTime);
-        this.forwards = new ForwardCounts(index::get, nanoTime);
+        this.forwards = new ForwardCounts(index::get, nanoTime, this::settled);
         records.listen(forwards::recorded);
         this.formerPolicies = new FormerPolicies(nanoTime);
         this.remote = new RemoteChannels(nanoTime, this::heard);
@@ -89,6 +92,15 @@ public final class NodeChannels {
     /** What has come to the channels of this process, to go on. */
     public ForwardCounts forwards() {
         return forwards;
+    }
+
+    public Reputations reputations() {
+        return reputations;
+    }
+
+    private void settled(ForwardRecord forward, Duration took) {
+        get(forward.incoming()).ifPresent(from -> get(forward.outgoing()).ifPresent(to ->
+                reputations.settled(from.peer(), to.peer(), forward.feeMsat(), took)));
     }
 
     /** Told when the policy of a channel of this process changes; on the caller's thread, not to block. */
@@ -307,7 +319,7 @@ public final class NodeChannels {
         return Optional.ofNullable(policies.get(ref));
     }
 
-    /** The channel as the operator takes it over: nobody would move the fee engine's valve and discount any more. */
+    /** The channel as the operator takes it over: nobody would move the engine's HTLC limit and discount any more. */
     public NodeChannel withoutEngine(NodeChannel channel) {
         return stored(channel.ref()).filter(StoredPolicy::isByEngine).isEmpty() ? channel
                 : channel.with(StoredPolicy.withoutEngine(channel.policy()));

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.Relay;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.limits.Usage;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.HopPayload;
@@ -49,5 +50,10 @@ public record NotingRelay(Relay rules, ForwardCounts counts) implements Relay {
     @Override
     public boolean haveSamePeer(ChannelRef one, ChannelRef other) {
         return rules.haveSamePeer(one, other);
+    }
+
+    @Override
+    public boolean admits(ChannelRef other, List<Usage> usages) {
+        return rules.admits(other, usages);
     }
 }

@@ -1,14 +1,20 @@
 package lnhub.actors.messages;
 
+import java.util.Optional;
 import lnhub.persistence.kryo.Capability;
 import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Offer;
 import lnhub.protocol.channel.candidates.SpliceRequest;
+import lnhub.protocol.channel.commitment.Origin;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.interactivetx.Contribution;
 import lnhub.protocol.sweep.SweepOrder;
 import lnhub.protocol.transactions.CoinChoice;
+import lnhub.protocol.units.Bytes;
+import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.Accountable;
 
 /**
  * 600 to 699, 812 to 814, 847 to 862, 1060 to 1069: what channels, peers and connections tell each other between the
@@ -89,7 +95,8 @@ public final class MessageRegistrations {
     }
 
     private static void fromOtherChannels(KryoRegistry.Builder table) {
-        table.message(640, Offer.class, 4);
+        table.message(640, Offer.class, 5).former(Offer.class, 4, OfferV4.class, OfferV4::now)
+                .since(Capability.ACCOUNTABLE_HTLCS.clusterVersion(), Offer.class, OfferV4::of);
         table.register(641, Command.OfferHtlc.class, 1);
         table.message(642, Command.UpstreamExpiring.class, 2);
         table.register(643, Command.OfferTaken.class, 1);
@@ -159,5 +166,18 @@ public final class MessageRegistrations {
         table.register(687, ConnectionCommand.Leaves.class, 1);
         table.register(688, ConnectionCommand.Counted.class, 1);
         table.register(689, ConnectionCommand.AskPeer.class, 1);
+    }
+
+    private record OfferV4(Origin origin, long floor, long amountMsat, Bytes32 paymentHash, long cltvExpiry,
+            Bytes onion, long untilMs, long upstreamExpiry, Optional<PublicKey> pathKey) {
+        static OfferV4 of(Offer now) {
+            return new OfferV4(now.origin(), now.floor(), now.amountMsat(), now.paymentHash(), now.cltvExpiry(),
+                    now.onion(), now.untilMs(), now.upstreamExpiry(), now.pathKey());
+        }
+
+        Offer now() {
+            return new Offer(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, untilMs, upstreamExpiry,
+                    pathKey, Accountable.NO);
+        }
     }
 }

@@ -82,6 +82,7 @@ import lnhub.actors.gossip.GraphStore;
 import lnhub.actors.gossip.GraphView;
 import lnhub.actors.invoice.InvoiceIssuer;
 import lnhub.actors.invoice.Invoices;
+import lnhub.actors.jamming.ReputationUpkeep;
 import lnhub.actors.ledger.LedgerBackfill;
 import lnhub.actors.ledger.NodeInvoices;
 import lnhub.actors.ledger.NodeLedger;
@@ -148,6 +149,7 @@ import lnhub.persistence.kryo.KryoRegistry;
 import lnhub.persistence.tables.BookChannels;
 import lnhub.persistence.tables.ForwardFailures;
 import lnhub.persistence.tables.OwnOffers;
+import lnhub.persistence.tables.ReputationTable;
 import lnhub.protocol.channel.Command;
 import lnhub.protocol.channel.FundeeTerms;
 import lnhub.protocol.crypto.PublicKey;
@@ -265,6 +267,7 @@ public final class NodeActors {
         directory.feeEngineApplies(settings.fees().mode() == FeeSettings.Mode.AUTO);
         directory.rejectHtlc().configure(settings.rejectHtlc());
         tables.followPolicies(directory);
+        keepReputations();
         KryoCodec codec = new KryoCodec(AkkaKryoSerializer.registry(system));
         this.seal = new ChannelSeal(codec, keys.secret(ChannelSeal.purpose(settings.chainHash())));
         this.feeds = NodeFeeds.start(system, codec, outside.view(), directory, closingListeners,
@@ -326,6 +329,15 @@ public final class NodeActors {
         SpliceLeases.releaseUnused(system, entities::channel, outside.wallet(), outside.view());
         shareWallet(share);
         Reconciler.every(system, settings.tick(), "store the counts of failed HTLCs", this::storeFailures);
+    }
+
+    private void keepReputations() throws SQLException {
+        ReputationUpkeep upkeep = new ReputationUpkeep(directory, new ReputationTable(outside.database()),
+                settings.clock(), System::nanoTime);
+        Reconciler.every(system, ReputationUpkeep.PAUSE, "store the reputations of peers", () -> tables.ask(() -> {
+            upkeep.step();
+            return null;
+        }));
     }
 
     private CompletionStage<Void> storeFailures() {

@@ -19,9 +19,10 @@ import lnhub.protocol.units.ShortChannelId;
  * @param channels the largest of the node, each by itself; then all others together
  * @param failures of HTLCs that peers have brought
  * @param forwards how long they took, from the moment when the incoming HTLC could not be taken back any more
+ * @param peers those of the largest channels; unlike the rest, these figures are the whole node's
  */
 public record Figures(Map<ChannelState, Integer> states, List<ChannelFigures> channels, Map<Failure, Long> failures,
-        Histogram forwards, JournalFigures journal, ChainFigures chain) {
+        Histogram forwards, JournalFigures journal, ChainFigures chain, List<PeerFigures> peers) {
     /** The names are labels of metrics. */
     public enum ChannelState { OPENING, ACTIVE, INACTIVE, CLOSING, ON_CHAIN }
 
@@ -36,18 +37,24 @@ public record Figures(Map<ChannelState, Integer> states, List<ChannelFigures> ch
     public record Name(ShortChannelId channel, PublicKey peer) {
     }
 
+    public record PeerFigures(PublicKey peer, long reputationMsat, long refusedForwards) {
+    }
+
     /**
      * What is in open channels; the three amounts together are their capacity.
      *
      * @param active how many of them can carry payments now
      * @param htlcsIn those that peers have offered
+     * @param full in how many of them the common part is full
      */
-    public record Held(int active, long localMsat, long remoteMsat, long inFlightMsat, int htlcsIn, int htlcsOut) {
-        public static final Held NOTHING = new Held(0, 0, 0, 0, 0, 0);
+    public record Held(int active, long localMsat, long remoteMsat, long inFlightMsat, int htlcsIn, int htlcsOut,
+            int full) {
+        public static final Held NOTHING = new Held(0, 0, 0, 0, 0, 0, 0);
 
         public Held plus(Held other) {
             return new Held(active + other.active, localMsat + other.localMsat, remoteMsat + other.remoteMsat,
-                    inFlightMsat + other.inFlightMsat, htlcsIn + other.htlcsIn, htlcsOut + other.htlcsOut);
+                    inFlightMsat + other.inFlightMsat, htlcsIn + other.htlcsIn, htlcsOut + other.htlcsOut,
+                    full + other.full);
         }
     }
 

@@ -16,6 +16,7 @@ import lnhub.actors.api.Subscription;
 import lnhub.actors.api.Updates;
 import lnhub.actors.directory.ChannelSummary;
 import lnhub.actors.directory.ShownConnection;
+import lnhub.actors.forward.Reputations;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.actors.peer.PeerMessage;
 import lnhub.actors.peer.PeerPresence;
@@ -31,7 +32,8 @@ public record PeerCalls(ApiServices services) {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
 
     /** A connected peer. */
-    public record Peer(ShownConnection connection, PeerCommand.Details details, List<ChannelSummary> channels) {
+    public record Peer(ShownConnection connection, PeerCommand.Details details, List<ChannelSummary> channels,
+            long reputationMsat, long refusedForwards) {
     }
 
     public CompletionStage<List<Peer>> peers() {
@@ -57,8 +59,10 @@ public record PeerCalls(ApiServices services) {
                 ? services.ask(nodeId, PeerCommand.Describe::new, ANSWER_WITHIN)
                 : services.ask(nodeId, PeerCommand.Query::new, ANSWER_WITHIN)
                         .thenApply(status -> new PeerCommand.Details(status, 0, List.of()));
+        Reputations reputations = services.channels().all().reputations();
         return asked.thenApply(details -> details.status().connected()
-                ? Optional.of(new Peer(current(connections, details.status()), details, channels)) : Optional.empty());
+                ? Optional.of(new Peer(current(connections, details.status()), details, channels,
+                        reputations.msat(nodeId), reputations.refused(nodeId))) : Optional.empty());
     }
 
     /** While one connection replaces another there are both, maybe in two processes: the entity knows which is used. */

@@ -15,12 +15,14 @@ import lnhub.actors.forward.ForwardCounts;
 import lnhub.actors.forward.ForwardCounts.Carried;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.forward.NodeChannels;
+import lnhub.actors.forward.Reputations;
 import lnhub.actors.rpc.Figures.ChainFigures;
 import lnhub.actors.rpc.Figures.ChannelFigures;
 import lnhub.actors.rpc.Figures.ChannelState;
 import lnhub.actors.rpc.Figures.Held;
 import lnhub.actors.rpc.Figures.JournalFigures;
 import lnhub.actors.rpc.Figures.Name;
+import lnhub.actors.rpc.Figures.PeerFigures;
 import lnhub.actors.services.ApiServices;
 import lnhub.persistence.journal.CountedJournal;
 import lnhub.protocol.channel.AwaitingReady;
@@ -69,7 +71,13 @@ public final class ProcessFigures {
         ForwardCounts forwards = channels.forwards();
         return new Figures(states, channels(largest, others), forwards.failures(), forwards.durations().histogram(),
                 new JournalFigures(CountedJournal.written(), CountedJournal.durations().histogram(),
-                        CountedJournal.lagMs()), chain());
+                        CountedJournal.lagMs()), chain(), peers(largest.keySet()));
+    }
+
+    private List<PeerFigures> peers(Set<NodeChannel> largest) {
+        Reputations reputations = channels.reputations();
+        return largest.stream().map(NodeChannel::peer).distinct()
+                .map(peer -> new PeerFigures(peer, reputations.msat(peer), reputations.refused(peer))).toList();
     }
 
     private static ChannelState state(Live state, boolean connected) {
@@ -93,13 +101,14 @@ public final class ProcessFigures {
         return figures;
     }
 
-    private static Held held(Normal state, boolean connected) {
+    private Held held(Normal state, boolean connected) {
         Commitments commitments = state.funded().commitments();
         Tally tally = Tally.of(commitments, View.LOCAL, List.of());
         boolean active = connected && !state.funded().isShuttingDown();
         return new Held(active ? 1 : 0, tally.toHolderMsat(), tally.toOtherMsat(),
                 tally.inFlightMsat(),
-                commitments.received().size(), commitments.offered().size());
+                commitments.received().size(), commitments.offered().size(),
+                channels.reputations().isCommonPartFull(commitments) ? 1 : 0);
     }
 
     private ChainFigures chain() {

@@ -100,7 +100,7 @@ class LongRecordsBehindASnapshotTest extends ChannelEntityFixture {
     private List<Event> addedAndFailed(long round) {
         List<Long> ids = LongStream.range(round * SLOTS, (round + 1) * SLOTS).boxed().toList();
         List<Update> adds = ids.stream().<Update>map(id -> new Update.Add(id, 1_000, TestStates.bytes32(1), 800,
-                Bytes.wrap(new byte[1_366]), Optional.empty(), Optional.empty(), 0)).toList();
+                Bytes.wrap(new byte[1_366]), Optional.empty())).toList();
         Settlement failed = new Settlement.Failed(Bytes.wrap(new byte[LongOutcomes.USUAL_SIZE]));
         List<Update> fails = ids.stream().<Update>map(id -> new Update.Remove(id, failed)).toList();
         Signature any = Signature.wrap(new byte[64]);

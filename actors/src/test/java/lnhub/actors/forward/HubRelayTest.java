@@ -19,6 +19,7 @@ import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Htlc;
 import lnhub.protocol.channel.commitment.Stage;
 import lnhub.protocol.channel.kit.SplicedPair;
+import lnhub.protocol.channel.limits.Usage;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.crypto.PublicKey;
@@ -290,5 +291,20 @@ class HubRelayTest {
         assertThat(relay.haveSamePeer(refs[0], refs[1])).isTrue();
         assertThat(relay.haveSamePeer(refs[0], refs[2])).isFalse();
         assertThat(relay.haveSamePeer(refs[2], refs[2])).isTrue();
+    }
+
+    @Test
+    void aForwardThatFindsNoRoomCountsAgainstItsOtherPeer() {
+        PublicKey other = TestStates.key(3);
+        channels.update(TestStates.ref(2), TestStates.normal(2, other), true, 1);
+        channels.reputations().settled(TestStates.PEER, TestStates.PEER, 1_000, Duration.ZERO);
+        Relay ofChannel = new HoldingRelay(new NotingRelay(relay, channels.forwards()), () -> false, () -> false)
+                .from(TestStates.ref(1));
+        List<Usage> beyondCommon = List.of(new Usage(70, 0, 30));
+
+        assertThat(ofChannel.admits(TestStates.ref(2), beyondCommon)).isFalse();
+        assertThat(channels.reputations().refused(other)).isOne();
+        channels.reputations().settled(other, other, 1_000, Duration.ZERO);
+        assertThat(ofChannel.admits(TestStates.ref(2), beyondCommon)).isTrue();
     }
 }

@@ -118,7 +118,7 @@ class ProcessFiguresTest extends HubFixture {
     @Test
     void whatIsInAChannelAddsUpToItsCapacity() {
         hub.show(1, TestStates.withOutgoing(TestStates.normal(1), 30_000_000));
-        assertThat(channel(1).held()).contains(new Held(1, 870_000_000, 100_000_000, 30_000_000, 0, 1));
+        assertThat(channel(1).held()).contains(new Held(1, 870_000_000, 100_000_000, 30_000_000, 0, 1, 0));
         hub.channels.left(TestStates.ref(1));
         assertThat(figures().channels()).singleElement().satisfies(others ->
                 assertThat(others.held()).contains(Held.NOTHING));

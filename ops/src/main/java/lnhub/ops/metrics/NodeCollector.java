@@ -46,6 +46,10 @@ final class NodeCollector implements MultiCollector {
         Figures figures = sources.figures().get();
         figures.states().forEach((state, count) -> samples.gauge(Metric.CHANNELS, count, word(state)));
         figures.channels().forEach(channel -> channel(samples, channel));
+        figures.peers().forEach(peer -> {
+            samples.gauge(Metric.REPUTATION, peer.reputationMsat() / MSAT_PER_SAT, peer.peer().toHex());
+            samples.gauge(Metric.REFUSED, peer.refusedForwards(), peer.peer().toHex());
+        });
         figures.failures().forEach((failure, count) ->
                 samples.count(Metric.FAILURES, count, word(failure.fault()), failure.code()));
         samples.durations(Metric.FORWARD_DURATION, figures.forwards());
@@ -84,6 +88,7 @@ final class NodeCollector implements MultiCollector {
         samples.gauge(Metric.IN_FLIGHT, held.inFlightMsat() / MSAT_PER_SAT, channel, peer);
         samples.gauge(Metric.HTLCS, held.htlcsIn(), channel, peer, "in");
         samples.gauge(Metric.HTLCS, held.htlcsOut(), channel, peer, "out");
+        samples.gauge(Metric.COMMON_PART_FULL, held.full(), channel, peer);
     }
 
     private static void sum(Samples samples, Sum sum, String channel, String peer, String direction) {

@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import lnhub.actors.chain.WalletBalance;
 import lnhub.actors.directory.NodeMember;
+import lnhub.actors.forward.Reputations;
 import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.NodeInfo;
 import lnhub.actors.rpc.PendingChannel;
@@ -33,6 +34,7 @@ public final class Checkup {
     private final List<String> misreadSettings;
     private final Supplier<List<DatabaseCheck>> databaseChecks;
     private final Optional<RemoteSigner> signer;
+    private final JammingCheckup jamming;
     private final InstantSource clock;
     private Optional<Long> behindSince = Optional.empty();
 
@@ -52,11 +54,12 @@ public final class Checkup {
 
     /** @param nanoTime only goes forward */
     public Checkup(LongSupplier nanoTime, List<String> misreadSettings, Supplier<List<DatabaseCheck>> databaseChecks,
-            Optional<RemoteSigner> signer, InstantSource clock) {
+            Optional<RemoteSigner> signer, Reputations reputations, InstantSource clock) {
         this.nanoTime = nanoTime;
         this.misreadSettings = misreadSettings;
         this.databaseChecks = databaseChecks;
         this.signer = signer;
+        this.jamming = new JammingCheckup(reputations, nanoTime);
         this.clock = clock;
     }
 
@@ -74,6 +77,7 @@ public final class Checkup {
         facts.wallet().ifPresent(wallet -> wallet(wallet, findings));
         facts.towers().ifPresent(stats -> towers(stats, findings));
         facts.channels().ifPresent(channels -> channels(channels, facts, findings));
+        facts.channels().flatMap(jamming::finding).ifPresent(findings::add);
         facts.failures().stream().distinct().forEach(failure -> findings.add(new Finding(false,
                 "Not everything can be shown: " + failure + ".", "The hub is asked again by itself.")));
         findings.sort(Comparator.comparing(Finding::needed).reversed());

@@ -42,6 +42,8 @@ class LndNumbersTest {
                         "field lnrpc.Channel pending_splices 100 repeated PendingSplice",
                         "field lnrpc.Channel former_channel_points 101 repeated string",
                         "field lnrpc.Channel watchtower_eligible 102 bool",
+                        "field lnrpc.Peer reputation_msat 100 int64",
+                        "field lnrpc.Peer refused_forwards 101 int64",
                         "field lnrpc.PendingChannelsResponse pending_splices 100 repeated PendingSplice");
     }
 

@@ -27,6 +27,7 @@ import lnhub.actors.api.Updates;
 import lnhub.actors.books.BookCalls;
 import lnhub.actors.fees.FeeCalls;
 import lnhub.actors.forward.HtlcEvent;
+import lnhub.actors.forward.Reputations;
 import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.GraphQueries.Edge;
 import lnhub.actors.rpc.HistoryQueries.Failures;
@@ -88,10 +89,12 @@ public final class SamplePage {
         subscribers.forEach(subscriber -> subscriber.next(event));
     }
 
+    public final Reputations reputations = new Reputations();
+
     public PageSources sources() {
         return new PageSources(new PageSources.Node(now(SampleNode.info(true)), now(SampleNode.MEMBERS),
                 now(SampleNode.WALLET), now(channels), now(SampleNode.PENDING), now(SampleNode.TOWERS),
-                Optional.empty()),
+                Optional.empty(), reputations),
                 graph(), forwards(), new PageSources.Books(this::report, SamplePage::totalsSince, SamplePage::days),
                 fees());
     }

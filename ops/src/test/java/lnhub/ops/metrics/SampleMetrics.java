@@ -62,11 +62,12 @@ final class SampleMetrics {
                 Stream.concat(names, Stream.of(Optional.<Name>empty())).map(SampleMetrics::channel).toList(),
                 Map.of(new Failure(Fault.BEYOND, "unread"), 8L, new Failure(Fault.PAYER, "fee_insufficient"), 9L),
                 DURATIONS, new JournalFigures(new Written(10, 11, 12), DURATIONS, 13),
-                new ChainFigures(250, SampleNode.TIME, SampleNode.TIME, 2));
+                new ChainFigures(250, SampleNode.TIME, SampleNode.TIME, 2),
+                List.of(new Figures.PeerFigures(SampleNode.PEER, 17_500, 18)));
     }
 
     private static ChannelFigures channel(Optional<Name> name) {
-        return new ChannelFigures(name, Optional.of(new Held(1, 40_000_500, 10_000_000, 7_000, 14, 15)),
+        return new ChannelFigures(name, Optional.of(new Held(1, 40_000_500, 10_000_000, 7_000, 14, 15, 1)),
                 new Carried(SUM, SUM, 1_500, every(Fault.values(), 16L)));
     }
 

@@ -2,18 +2,24 @@ package lnhub.ops.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import lnhub.actors.chain.WalletBalance;
 import lnhub.actors.directory.MemberLoad;
 import lnhub.actors.directory.NodeMember;
 import lnhub.actors.directory.NodeMember.State;
+import lnhub.actors.directory.ShownChannel;
+import lnhub.actors.forward.Reputations;
+import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.PendingChannel;
 import lnhub.actors.rpc.PendingChannel.Stage;
+import lnhub.actors.rpc.TestStates;
 import lnhub.actors.signer.RemoteSigner;
 import lnhub.actors.tower.TowerCalls;
 import lnhub.persistence.tables.TowerCounts;
@@ -30,7 +36,7 @@ class CheckupTest {
     private long nanos;
     private List<DatabaseCheck> database = List.of();
     private final Checkup checkup = new Checkup(() -> nanos, List.of(), () -> database, Optional.empty(),
-            InstantSource.system());
+            new Reputations(), InstantSource.system());
 
     private static NodeMember member(State state, int moving, long lagMs) {
         return new NodeMember("10.0.0.1:25520", state, true, Optional.of(new NodeMember.Hosted(64, moving, 1)),
@@ -157,10 +163,25 @@ class CheckupTest {
     }
 
     private static String needed(RemoteSigner signer, int minutesLater) {
-        return new Checkup(() -> 0, List.of(), List::of, Optional.of(signer),
+        return new Checkup(() -> 0, List.of(), List::of, Optional.of(signer), new Reputations(),
                 () -> SampleNode.TIME.plus(minutesLater, ChronoUnit.MINUTES)).findings(new Checkup.Facts(
                         Optional.empty(), List.of(), Optional.empty(), List.of(), Optional.empty(), List.of(),
                         Optional.empty())).stream().filter(Finding::needed).map(Finding::what)
                 .collect(Collectors.joining());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"800000000, 29, 0", "800000000, 30, 1", "400000000, 30, 0"})
+    void aChannelIsNamedWhoseCommonPartStaysFull(long heldMsat, int seconds, int found) {
+        Reputations reputations = new Reputations();
+        reputations.settled(TestStates.PEER, TestStates.PEER, 1_000, Duration.ZERO);
+        JammingCheckup jamming = new JammingCheckup(reputations, () -> nanos);
+        List<ChannelView> channels = List.of(ChannelView.of(new ShownChannel(TestStates.ref(1),
+                TestStates.withOutgoing(TestStates.normal(1), heldMsat), true, 1, 0, 0), Map.of()));
+        jamming.finding(channels);
+        nanos += Duration.ofSeconds(seconds).toNanos();
+
+        assertThat(jamming.finding(channels).stream()).hasSize(found)
+                .allMatch(finding -> finding.what().endsWith("channel 500x1x0."));
     }
 }

@@ -25,6 +25,8 @@ public enum Capability {
     PEER_DETAILS(3),
     /** Rejecting all forwards by command, which a process of the previous release would ignore. */
     REJECT_HTLC(3),
+    /** Storing and relaying the accountable signal of an HTLC. */
+    ACCOUNTABLE_HTLCS(3),
     ;
 
     private final int clusterVersion;

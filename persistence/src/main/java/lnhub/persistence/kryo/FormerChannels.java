@@ -33,6 +33,7 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.wire.Accountable;
 
 /**
  * What channels recorded in former versions, most of it before the hub claimed anything on chain. What a spend of the
@@ -61,7 +62,7 @@ final class FormerChannels {
     record AddV2(long id, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion, Optional<Origin> origin,
             Optional<PublicKey> pathKey) {
         Update.Add now() {
-            return new Update.Add(id, amountMsat, paymentHash, cltvExpiry, onion, origin, pathKey, 0);
+            return new Update.Add(id, amountMsat, paymentHash, cltvExpiry, onion, origin, pathKey, 0, Accountable.NO);
         }
     }
 

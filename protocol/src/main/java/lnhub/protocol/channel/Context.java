@@ -1,10 +1,12 @@
 package lnhub.protocol.channel;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import lnhub.protocol.blinding.Unblinder;
 import lnhub.protocol.channel.limits.ChannelPolicy;
 import lnhub.protocol.channel.limits.LimitContext;
+import lnhub.protocol.channel.limits.Usage;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.PeelResult;
 import lnhub.protocol.signer.ChannelPublicKeys;
@@ -40,7 +42,7 @@ public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines,
             NodeKey nodeKey, Relay relay, Optional<Bytes> walletScript) {
         this(nodeId, blockHeight, heightForDeadlines, followedSince, nowMs, nowMs, feeratePerKw, feerates, chainHash,
                 policy, keys, nodeKey, relay, walletScript, USUAL_CLTV_EXPIRY_DELTA, HtlcRoom.AMPLE,
-                new Capabilities(false, false));
+                new Capabilities(false, false, false));
     }
 
     /**
@@ -48,8 +50,9 @@ public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines,
      *
      * @param receipts whether invoices take a {@link Receipt}
      * @param longOutcomes see {@link LongOutcomes}
+     * @param accountable whether that signal can be stored, and so relayed
      */
-    public record Capabilities(boolean receipts, boolean longOutcomes) {
+    public record Capabilities(boolean receipts, boolean longOutcomes, boolean accountable) {
     }
 
     /** In satoshi per 1,000 weight units. */
@@ -99,6 +102,11 @@ public record Context(PublicKey nodeId, int blockHeight, int heightForDeadlines,
     @Override
     public boolean haveSamePeer(ChannelRef one, ChannelRef other) {
         return relay.haveSamePeer(one, other);
+    }
+
+    @Override
+    public boolean admits(ChannelRef other, List<Usage> usages) {
+        return relay.admits(other, usages);
     }
 
     /** What only the holder of the node's secret can do. */

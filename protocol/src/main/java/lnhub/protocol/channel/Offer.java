@@ -5,6 +5,7 @@ import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.Accountable;
 
 /**
  * An HTLC that one of our channels is asked to carry.
@@ -17,14 +18,15 @@ import lnhub.protocol.units.Bytes32;
  * @param pathKey for the next node, if that is inside a blinded path
  */
 public record Offer(Origin origin, long floor, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion,
-        long untilMs, long upstreamExpiry, Optional<PublicKey> pathKey) {
+        long untilMs, long upstreamExpiry, Optional<PublicKey> pathKey, Accountable accountable) {
     /** So many may come between its choice and its arrival, or be known sooner where it arrives. */
     private static final int BLOCKS_ON_ITS_WAY = 2;
 
     /** Outside blinded paths. */
     public Offer(Origin origin, long floor, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion,
             long untilMs, long upstreamExpiry) {
-        this(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, untilMs, upstreamExpiry, Optional.empty());
+        this(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, untilMs, upstreamExpiry, Optional.empty(),
+                Accountable.NO);
     }
 
     /** Without a time limit or an upstream expiry. */
@@ -34,12 +36,14 @@ public record Offer(Origin origin, long floor, long amountMsat, Bytes32 paymentH
 
     /** The same when its time is over: a channel tells what it knows of it, and begins no HTLC. */
     public Offer over() {
-        return new Offer(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, 0, upstreamExpiry, pathKey);
+        return new Offer(origin, floor, amountMsat, paymentHash, cltvExpiry, onion, 0, upstreamExpiry, pathKey,
+                accountable);
     }
 
     /** Of a payment of our own. */
     public Offer sentAt(long nowMs) {
-        return new Offer(origin, nowMs, amountMsat, paymentHash, cltvExpiry, onion, untilMs, upstreamExpiry, pathKey);
+        return new Offer(origin, nowMs, amountMsat, paymentHash, cltvExpiry, onion, untilMs, upstreamExpiry, pathKey,
+                accountable);
     }
 
     /** A lost forward is repeated when its payer is back, who so chooses how few blocks the next peer would have. */

@@ -3,6 +3,7 @@ package lnhub.protocol.channel;
 import java.util.List;
 import java.util.Optional;
 import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.limits.Usage;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.onion.HopPayload;
@@ -60,6 +61,11 @@ public interface Relay {
     /** Whether two channels of ours are with the same peer, by their names where nothing else is known of them. */
     default boolean haveSamePeer(ChannelRef one, ChannelRef other) {
         return one.isOfSamePeer(other);
+    }
+
+    /** Whether a forward that also uses the other channel may take so much of the one that {@link #from} named. */
+    default boolean admits(ChannelRef other, List<Usage> usages) {
+        return true;
     }
 
     sealed interface Choice {

@@ -19,6 +19,11 @@ public final class ChannelTlvs {
     private static final long CHANNEL_TYPE = 1;
     private static final long ALIAS = 1;
     private static final long PATH_KEY = 0;
+    private static final long ACCOUNTABLE = 1;
+    private static final long EXPERIMENTAL_ACCOUNTABLE = 106_823;
+    /** The values of the latter. */
+    private static final Bytes SET = Bytes.wrap(new byte[] {7});
+    private static final Bytes UNSET = Bytes.wrap(new byte[] {0});
     private static final long FEE_RANGE = 1;
     private static final long ATTRIBUTION_DATA = 1;
     private static final long FULFILLMENT_PAYLOAD = 3;
@@ -105,8 +110,21 @@ public final class ChannelTlvs {
         return new TlvStream(records);
     }
 
-    public static TlvStream ofPathKey(PublicKey pathKey) {
-        return TlvStream.of(PATH_KEY, Bytes.copyOf(pathKey.unsafeArray()));
+    /** Like lnd, any other value than 7 counts as not set. */
+    public static Accountable accountable(TlvStream updateAddHtlc) {
+        return new Accountable(updateAddHtlc.get(ACCOUNTABLE).isPresent(),
+                updateAddHtlc.get(EXPERIMENTAL_ACCOUNTABLE).filter(SET::equals).isPresent());
+    }
+
+    /** Like lnd, every HTLC has the experimental record: without it, our own payments would stand out. */
+    public static TlvStream ofAdd(Optional<PublicKey> pathKey, Accountable accountable) {
+        List<Tlv> records = new ArrayList<>(3);
+        pathKey.ifPresent(key -> records.add(new Tlv(PATH_KEY, Bytes.copyOf(key.unsafeArray()))));
+        if (accountable.proposed()) {
+            records.add(new Tlv(ACCOUNTABLE, Bytes.EMPTY));
+        }
+        records.add(new Tlv(EXPERIMENTAL_ACCOUNTABLE, accountable.experimental() ? SET : UNSET));
+        return new TlvStream(records);
     }
 
     /**

@@ -75,7 +75,7 @@ class ReceiptsTest {
 
     @Test
     void beforeInvoicesTakeThemNoneIsRecorded() {
-        hub.node.capabilities = new Context.Capabilities(false, false);
+        hub.node.capabilities = new Context.Capabilities(false, false, false);
         hold(LARGE_MSAT);
         release();
         pair.exchange();

@@ -173,7 +173,8 @@ class MessageCodecTest {
 
     @Example
     void checksTheKnownRecordsOfExtensions() throws MalformedMessage {
-        UpdateAddHtlc add = new UpdateAddHtlc(ID, 0, 1, ID, 500, onion(), ChannelTlvs.ofPathKey(POINT));
+        UpdateAddHtlc add = new UpdateAddHtlc(ID, 0, 1, ID, 500, onion(),
+                ChannelTlvs.ofAdd(Optional.of(POINT), Accountable.NO));
         UpdateAddHtlc decoded = (UpdateAddHtlc) MessageCodec.decode(MessageCodec.encode(add));
         assertThat(ChannelTlvs.pathKey(decoded.tlvs())).contains(POINT);
 

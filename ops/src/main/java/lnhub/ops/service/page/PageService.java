@@ -77,7 +77,7 @@ public final class PageService implements RpcService {
     public PageService(PageSources sources, ProcessControl process) {
         this.sources = sources;
         this.checkup = new Checkup(System::nanoTime, process.misreadSettings(), process.databaseChecks(),
-                sources.node().signer(), clock);
+                sources.node().signer(), sources.node().reputations(), clock);
         this.live = new LiveForwards(sources.forwards().htlcEvents(), clock);
         this.info = Kept.light(sources.node().info(), System::nanoTime);
         this.members = Kept.light(sources.node().members(), System::nanoTime);

@@ -17,6 +17,7 @@ import lnhub.actors.chain.WalletBalance;
 import lnhub.actors.directory.NodeMember;
 import lnhub.actors.fees.FeeCalls;
 import lnhub.actors.forward.HtlcEvent;
+import lnhub.actors.forward.Reputations;
 import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.GraphQueries.Edge;
 import lnhub.actors.rpc.HistoryQueries.Failures;
@@ -38,7 +39,8 @@ public record PageSources(Node node, Graph graph, Forwards forwards, Books books
     public record Node(Supplier<CompletionStage<NodeInfo>> info, Supplier<CompletionStage<List<NodeMember>>> members,
             Supplier<CompletionStage<WalletBalance>> wallet, Supplier<CompletionStage<List<ChannelView>>> channels,
             Supplier<CompletionStage<List<PendingChannel>>> pending,
-            Supplier<CompletionStage<TowerCalls.Stats>> towers, Optional<RemoteSigner> signer) {
+            Supplier<CompletionStage<TowerCalls.Stats>> towers, Optional<RemoteSigner> signer,
+            Reputations reputations) {
     }
 
     /** @param edge by its funding output */

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import lnhub.actors.api.Refused;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.forward.HtlcEvent;
+import lnhub.actors.forward.Reputations;
 import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.GraphQueries.Edge;
 import lnhub.ops.api.Messages;
@@ -70,8 +71,11 @@ record PageStories(PageSources sources, List<ChannelView> channels, int height) 
         CompletableFuture<List<BookSums.Day>> days = orNone(sources.books().days().of(shown.stream()
                 .flatMap(channel -> earned.account(channel).stream()).collect(Collectors.toSet()),
                 today.minusDays(Earned.DAYS - 1), today));
+        PublicKey peer = channels.getFirst().params().remoteNodeId();
+        Reputations reputations = sources.node().reputations();
         return days.thenCombine(samples(), (_, samples) -> StoryResponse.newBuilder()
-                        .setPubKey(channels.getFirst().params().remoteNodeId().toHex())
+                        .setPubKey(peer.toHex()).setReputationMsat(reputations.msat(peer))
+                        .setRefusedForwards(reputations.refused(peer))
                         .setPeerAlias(rows.aliases().values().stream().findFirst().orElse("")).setBlockHeight(height)
                         .addAllChannels(told)
                         .addAllDays(PageMessages.days(days.join(), today))

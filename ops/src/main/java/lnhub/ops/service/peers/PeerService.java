@@ -85,6 +85,7 @@ public record PeerService(PeerCalls peers, OwnAnnouncement announcement, OpenStr
                 .setSatSent(peer.channels().stream().mapToLong(ChannelSummary::sentMsat).sum() / 1000)
                 .setSatRecv(peer.channels().stream().mapToLong(ChannelSummary::receivedMsat).sum() / 1000)
                 .setPingTime(connection.pingNanos() / 1000)
+                .setReputationMsat(peer.reputationMsat()).setRefusedForwards(peer.refusedForwards())
                 .putAllFeatures(Messages.features(status.features().orElse(Features.EMPTY)));
         if (status.channels() > 0) {
             // lnd counts each coming and each going, of peers with channels. This one is connected, so it came last.

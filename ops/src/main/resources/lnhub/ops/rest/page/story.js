@@ -66,7 +66,9 @@ export function show(told, wanted) {
     refusal => refusal.at_ms + refusal.why,
     refusal => ({what: refusal.why, figure: refusal.amount === '0' ? '' : `${number(refusal.amount)} sat`,
       more: time(+refusal.at_ms)}), 'None.'));
-  byId('told').replaceChildren(make('p', 'key soft', told.pub_key), all,
+  const reputation = make('p', 'soft', `Reputation ${fee(+told.reputation_msat)} sat; `
+      + `${count(+told.refused_forwards, 'forward', 'forwards')} refused against jamming.`);
+  byId('told').replaceChildren(make('p', 'key soft', told.pub_key), reputation, all,
     ...(single ? [facts(single, told.block_height), make('p', '', others)] : []),
     ...earnings(told), ...(single ? [under(single, told.block_height)] : []),
     refused);

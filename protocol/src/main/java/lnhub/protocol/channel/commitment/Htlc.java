@@ -4,6 +4,7 @@ import java.util.Optional;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.Accountable;
 
 /** An HTLC in a channel, with the stage its addition and, if proposed, its removal have reached. */
 public sealed interface Htlc {
@@ -59,32 +60,40 @@ public sealed interface Htlc {
      */
     record Received(long id, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion, int stage,
             Optional<Removal> removal, Optional<Assignment> assignment, Optional<Settlement> settlement, long since,
-            Optional<PublicKey> pathKey) implements Htlc {
+            Optional<PublicKey> pathKey, Accountable accountable) implements Htlc {
+
+        /** One that came without the signal. */
+        public Received(long id, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion, int stage,
+                Optional<Removal> removal, Optional<Assignment> assignment, Optional<Settlement> settlement,
+                long since, Optional<PublicKey> pathKey) {
+            this(id, amountMsat, paymentHash, cltvExpiry, onion, stage, removal, assignment, settlement, since,
+                    pathKey, Accountable.NO);
+        }
 
         Received at(int stage, Optional<Removal> removal) {
             return new Received(id, amountMsat, paymentHash, cltvExpiry, onion, stage, removal, assignment,
-                    settlement, since, pathKey);
+                    settlement, since, pathKey, accountable);
         }
 
         Received withoutOnions() {
             return new Received(id, amountMsat, paymentHash, cltvExpiry, Bytes.EMPTY, stage,
                     removal.map(Removal::withoutOnion), assignment, settlement.map(Settlement::withoutOnion), since,
-                    pathKey);
+                    pathKey, accountable);
         }
 
         Received since(long number) {
             return new Received(id, amountMsat, paymentHash, cltvExpiry, onion, stage, removal, assignment,
-                    settlement, number, pathKey);
+                    settlement, number, pathKey, accountable);
         }
 
         public Received assigned(Assignment assignment) {
             return new Received(id, amountMsat, paymentHash, cltvExpiry, onion, stage, removal,
-                    Optional.of(assignment), settlement, since, pathKey);
+                    Optional.of(assignment), settlement, since, pathKey, accountable);
         }
 
         public Received settling(Settlement settlement) {
             return new Received(id, amountMsat, paymentHash, cltvExpiry, onion, stage, removal, assignment,
-                    Optional.of(settlement), since, pathKey);
+                    Optional.of(settlement), since, pathKey, accountable);
         }
 
         /** The preimage, if it is known and may be used: the peer is irrevocably committed to the HTLC. */

@@ -43,7 +43,7 @@ final class Proposals {
             case Update.Add add -> {
                 received.add(new Htlc.Received(add.id(), add.amountMsat(), add.paymentHash(), add.cltvExpiry(),
                         add.onion(), Stage.PROPOSED, Optional.empty(), Optional.empty(), Optional.empty(), Htlc.NEVER,
-                        add.pathKey()));
+                        add.pathKey(), add.accountable()));
                 nextReceivedId = add.id() + 1;
             }
             case Update.Remove remove -> {

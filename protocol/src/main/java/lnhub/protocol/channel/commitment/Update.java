@@ -4,6 +4,7 @@ import java.util.Optional;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.wire.Accountable;
 import lnhub.protocol.wire.ChannelTlvs;
 import lnhub.protocol.wire.TlvStream;
 import lnhub.protocol.wire.UpdateAddHtlc;
@@ -22,12 +23,12 @@ public sealed interface Update {
      * @param upstreamExpiry see {@link Htlc.Offered}
      */
     record Add(long id, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion, Optional<Origin> origin,
-            Optional<PublicKey> pathKey, long upstreamExpiry) implements Update {
+            Optional<PublicKey> pathKey, long upstreamExpiry, Accountable accountable) implements Update {
 
         /** Outside blinded paths. */
         public Add(long id, long amountMsat, Bytes32 paymentHash, long cltvExpiry, Bytes onion,
                 Optional<Origin> origin) {
-            this(id, amountMsat, paymentHash, cltvExpiry, onion, origin, Optional.empty(), 0);
+            this(id, amountMsat, paymentHash, cltvExpiry, onion, origin, Optional.empty(), 0, Accountable.NO);
         }
     }
 
@@ -42,7 +43,7 @@ public sealed interface Update {
     default UpdateMessage toMessage(Bytes32 channelId) {
         return switch (this) {
             case Add add -> new UpdateAddHtlc(channelId, add.id, add.amountMsat, add.paymentHash, add.cltvExpiry,
-                    add.onion, add.pathKey.map(ChannelTlvs::ofPathKey).orElse(TlvStream.EMPTY));
+                    add.onion, ChannelTlvs.ofAdd(add.pathKey, add.accountable));
             case Fee fee -> new UpdateFee(channelId, fee.feeratePerKw, TlvStream.EMPTY);
             case Remove remove -> switch (remove.settlement) {
                 case Settlement.Fulfilled f -> new UpdateFulfillHtlc(channelId, remove.id, f.preimage(),

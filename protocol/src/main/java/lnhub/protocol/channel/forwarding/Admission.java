@@ -184,7 +184,7 @@ sealed interface Admission {
         Origin origin = new Origin.Forwarded(funded.params().ref(), htlc.id());
         return new Effect.OfferTo(outgoing, new Offer(origin, floor(funded, link, htlc.id(), outgoing),
                 payload.amountToForwardMsat(), htlc.paymentHash(), payload.outgoingCltv(), onion.peeled().nextOnion(),
-                Long.MAX_VALUE, htlc.cltvExpiry(), onion.nextPathKey()));
+                Long.MAX_VALUE, htlc.cltvExpiry(), onion.nextPathKey(), htlc.accountable()));
     }
 
     /**

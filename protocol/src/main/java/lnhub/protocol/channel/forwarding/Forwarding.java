@@ -34,6 +34,7 @@ import lnhub.protocol.channel.commitment.Update;
 import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.limits.FeeExposure;
 import lnhub.protocol.channel.limits.Limits;
+import lnhub.protocol.channel.limits.Occupancy;
 import lnhub.protocol.channel.limits.SmallHtlcs;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.signer.CommitmentTransactions;
@@ -89,7 +90,7 @@ public final class Forwarding {
         Commitments commitments = state.funded().commitments();
         long id = commitments.nextOfferedId() + link.proposed().stream().filter(Update.Add.class::isInstance).count();
         Update.Add add = new Update.Add(id, offer.amountMsat(), offer.paymentHash(), offer.cltvExpiry(),
-                offer.onion(), Optional.of(origin), offer.pathKey(), offer.upstreamExpiry());
+                offer.onion(), Optional.of(origin), offer.pathKey(), offer.upstreamExpiry(), offer.accountable());
         Link proposing = draft.link().proposing(add);
         if (state.funded().debts().revoked().isFull() || !context.room().carries(state, proposing)
                 || Limits.refusal(add, commitments, proposing, context).isPresent()
@@ -207,12 +208,19 @@ public final class Forwarding {
                 ? Optional.of(FeeExposure.kept(funded.commitments(), draft.link(), htlcs)) : Optional.empty();
         boolean overpaid = Limits.areClaimsOverpaid(ours, context) || Limits.areClaimsOverpaid(peers, context);
         SmallHtlcs small = new SmallHtlcs(funded.commitments(), draft.link(), htlcs, context);
+        Occupancy occupancy = Occupancy.incoming(funded.commitments());
         for (Htlc.Received htlc : htlcs) {
             // Above the limit all new dust is failed back, so that it keeps no HTLC with an output away.
             boolean exposes = kept.isPresent()
                     && (ours.isDust(htlc.amountMsat()) || !kept.get().takes(htlc, context.policy()));
             boolean refused = busy || overpaid || exposes || !small.hasRoomFor(htlc);
-            switch (judge.apply(htlc, refused)) {
+            Admission admission = judge.apply(htlc, refused);
+            // Only the onion tells which peer could hold it, and so keep this channel full.
+            if (admission instanceof Admission.Forward forward
+                    && !occupancy.admitIncoming(htlc, forward.assignment().outgoing(), ours, context)) {
+                admission = judge.apply(htlc, true);
+            }
+            switch (admission) {
                 case Admission.Forward forward -> {
                     draft.event(new Event.ForwardAssigned(htlc.id(), forward.assignment()));
                     draft.effect(forward.offer());

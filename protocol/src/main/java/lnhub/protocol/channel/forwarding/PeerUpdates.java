@@ -22,6 +22,7 @@ import lnhub.protocol.channel.limits.Limits;
 import lnhub.protocol.channel.limits.Violation;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.onion.FailureOnion;
+import lnhub.protocol.wire.Accountable;
 import lnhub.protocol.wire.ChannelTlvs;
 import lnhub.protocol.wire.UpdateAddHtlc;
 import lnhub.protocol.wire.UpdateFailHtlc;
@@ -55,7 +56,8 @@ public final class PeerUpdates {
         long expected = commitments.nextReceivedId()
                 + link.received().stream().filter(Update.Add.class::isInstance).count();
         Update.Add add = new Update.Add(message.id(), message.amountMsat(), message.paymentHash(),
-                message.cltvExpiry(), message.onion(), Optional.empty(), ChannelTlvs.pathKey(message.tlvs()), 0);
+                message.cltvExpiry(), message.onion(), Optional.empty(), ChannelTlvs.pathKey(message.tlvs()), 0,
+                context.capabilities().accountable() ? ChannelTlvs.accountable(message.tlvs()) : Accountable.NO);
         Link receiving = link.receiving(add);
         Tally next = Tally.of(commitments, View.LOCAL_NEXT, receiving.received());
         Limits.checkReceived(add, commitments, next, expected);

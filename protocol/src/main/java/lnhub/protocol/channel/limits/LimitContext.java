@@ -1,5 +1,6 @@
 package lnhub.protocol.channel.limits;
 
+import java.util.List;
 import java.util.function.IntUnaryOperator;
 import lnhub.protocol.units.ChannelRef;
 
@@ -21,4 +22,7 @@ public interface LimitContext {
     long claimSat(long ownWeight);
 
     boolean haveSamePeer(ChannelRef one, ChannelRef other);
+
+    /** Whether a forward that also uses the other channel may take so much of this one. */
+    boolean admits(ChannelRef other, List<Usage> usages);
 }

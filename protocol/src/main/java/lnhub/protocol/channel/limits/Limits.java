@@ -149,7 +149,7 @@ public final class Limits {
         long spendableMsat = funder ? next.toOtherMsat() - Reserves.localSat(commitments) * 1000
                 : next.toHolderMsat() - Reserves.remoteSat(commitments) * 1000;
         long feesMsat = next.feesMsat(factor, extra);
-        return (spendableMsat - feesMsat) / (next.feesMsat(factor, extra + 1) - feesMsat);
+        return (spendableMsat - feesMsat) / Math.max(1, next.feesMsat(factor, extra + 1) - feesMsat);
     }
 
     /** What the peer would take, or should, and we do not want. */
@@ -157,9 +157,6 @@ public final class Limits {
             UnsignedUpdates proposing, LimitContext context) {
         ChannelPolicy policy = context.policy();
         boolean funder = commitments.params().funder();
-        if (PeerBudget.isExceeded(add, commitments, proposing.proposed(), next, context)) {
-            return Optional.of("the peer that it comes from has taken its share of this channel");
-        }
         if (SmallHtlcs.areTooMany(add, commitments, proposing, context)) {
             return Optional.of("too much value in HTLCs that are not worth taking back at today's fees");
         }
@@ -182,6 +179,10 @@ public final class Limits {
         }
         if (!FeeExposure.isTolerated(commitments, proposing, next.isDust(add.amountMsat()), policy)) {
             return Optional.of("too much value in dust HTLCs and the commitment fee");
+        }
+        // Last, so that only what could have passed counts as refused to a peer.
+        if (!Occupancy.admitsOutgoing(add, commitments, proposing.proposed(), next, context)) {
+            return Optional.of("the rest of this channel is reserved for other peers");
         }
         return Optional.empty();
     }

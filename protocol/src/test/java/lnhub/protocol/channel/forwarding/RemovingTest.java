@@ -116,7 +116,7 @@ class RemovingTest {
     void aReasonIsKeptAsFarAsThereIsRoom(int length, int room, boolean capable, int kept) {
         held();
         pair.alice.node.room = new HtlcRoom(room, 100);
-        pair.alice.node.capabilities = new Context.Capabilities(true, capable);
+        pair.alice.node.capabilities = new Context.Capabilities(true, capable, true);
         failWith(0, length);
         assertThat(lengths(pair.alice.entity.link.received())).containsExactly(kept);
     }

@@ -3,6 +3,7 @@ package lnhub.protocol.channel.fsm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import lnhub.protocol.channel.Closing;
 import lnhub.protocol.channel.Command;
@@ -30,6 +31,7 @@ import lnhub.protocol.transactions.CommitmentFormat;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.AcceptChannel;
+import lnhub.protocol.wire.Accountable;
 import lnhub.protocol.wire.AnnouncementSignatures;
 import lnhub.protocol.wire.ChannelReady;
 import lnhub.protocol.wire.ChannelTlvs;
@@ -201,7 +203,7 @@ class PeerHabitsTest {
     void anHtlcInsideABlindedPathFailsAlone() {
         pair.pay(pair.alice, 1, 2_000_000);
         UpdateAddHtlc add = (UpdateAddHtlc) End.decode(pair.alice.wire.remove());
-        pair.bob.receive(Records.with(add, "tlvs", ChannelTlvs.ofPathKey(pair.alice.node.id)));
+        pair.bob.receive(Records.with(add, "tlvs", ChannelTlvs.ofAdd(Optional.of(pair.alice.node.id), Accountable.NO)));
         pair.exchange();
         assertThat(pair.bob.sent(UpdateFailMalformedHtlc.class)).singleElement().satisfies(failed -> {
             assertThat(failed.failureCode()).isEqualTo(FailureMessage.INVALID_ONION_BLINDING);

@@ -175,7 +175,7 @@ public final class TestNode {
     public Optional<Bytes> walletScript = Optional.empty();
     /** Whether the wallet does not say where it is paid. */
     public boolean walletIsSilent;
-    public Context.Capabilities capabilities = new Context.Capabilities(true, true);
+    public Context.Capabilities capabilities = new Context.Capabilities(true, true, true);
 
     public Context context(ChannelRef ref) {
         return context(ref, signer(ref));
