@@ -46,6 +46,7 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
     private final Measurements measurements = new Measurements();
     private volatile Planner planner;
     private volatile Conservation conservation;
+    private volatile Optional<Jam> jam = Optional.empty();
     private volatile Quota quota = new Quota(0, 0);
     private volatile boolean measured;
     private volatile long lastEndNanos;
@@ -88,6 +89,18 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
     void begin(Planner planner, Conservation conservation) {
         this.planner = planner;
         this.conservation = conservation;
+    }
+
+    /** Begins the attack that the settings ask for, if any. It ends with {@link #stop}. */
+    Jam jam(List<SyntheticPeer> peers) {
+        Jam begun = new Jam(settings, peers, planner, threads, measurements);
+        jam = Optional.of(begun);
+        if (!quota.isStopped()) {
+            begun.begin();
+        } else {
+            begun.stop();
+        }
+        return begun;
     }
 
     public Measurements measurements() {
@@ -153,6 +166,7 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
     /** Nothing new leaves; what is under way ends. */
     public void stop() {
         quota.stop();
+        jam.ifPresent(Jam::stop);
     }
 
     private void sendNext() {
@@ -218,9 +232,7 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
 
     private boolean leave(Payment payment) {
         underWay.put(payment.hash(), payment);
-        boolean left = payment.over().stream().anyMatch(channel -> channel.offer(
-                payment.amountMsat() + payment.feeMsat(), payment.hash(), payment.firstExpiry(),
-                payment.onion().onion()));
+        boolean left = payment.offer();
         if (!left) {
             underWay.remove(payment.hash());
         }
@@ -252,7 +264,8 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
     public void ended(SyntheticChannel channel, Bytes32 paymentHash, Settlement settlement) {
         Payment payment = underWay.remove(paymentHash);
         if (payment == null) {
-            // Told again over a new connection.
+            // The jam's, or told again over a new connection.
+            jam.ifPresent(attack -> attack.ended(paymentHash, settlement));
             return;
         }
         lastEndNanos = System.nanoTime();
@@ -287,7 +300,7 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
 
     /** A hub may say that it cannot where it is offered more than it can do, or where peers come and go. */
     private boolean mayRefuse() {
-        return settings.arrival().isOpen() || settings.failures().areSomeHeld()
+        return settings.arrival().isOpen() || settings.areSomeHeld()
                 || settings.surroundings().leavingPerMinute() > 0;
     }
 
@@ -295,6 +308,9 @@ public final class Flood implements SyntheticChannel.Payments, AutoCloseable {
 
     @Override
     public void arrived(SyntheticChannel channel, Htlc.Received htlc) {
+        if (jam.filter(attack -> attack.arrived(channel, htlc)).isPresent()) {
+            return;
+        }
         Payment payment = underWay.get(htlc.paymentHash());
         if (payment == null || lastHops.putIfAbsent(htlc.paymentHash(), channel) != null) {
             doubleForwards.increment();

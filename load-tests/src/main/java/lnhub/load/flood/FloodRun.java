@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import lnhub.actors.jamming.ReputationUpkeep;
 import lnhub.load.flood.Payment.Outcome;
 import lnhub.load.report.FloodReport;
 import lnhub.node.sandbox.processes.Await;
@@ -66,6 +67,7 @@ public final class FloodRun {
         CryptoFloor floor = new CryptoFloor();
         progress.accept("warming up with " + settings.length().warmUp() + " payments");
         flood.warmUp();
+        Jam jam = attack(flooded);
         progress.accept("measuring");
         Answers answers = new Answers(hub, flood.measurements());
         Spent spent = new Spent(hub, flooded.crowd());
@@ -78,6 +80,8 @@ public final class FloodRun {
             flood.run();
         }
         spent.end();
+        int jammingHtlcs = jam.heldHtlcs();
+        jam.stop();
         List<String> faults = new ArrayList<>(flood.measurements().wrong());
         faults.addAll(flooded.crowd().faults());
         List<String> lost = lost(hub, flooded.conservation());
@@ -86,7 +90,24 @@ public final class FloodRun {
         if (settings.hub().running().isPresent()) {
             faults.addAll(close(flooded));
         }
-        return report(hub, spent, floor, byMinute.minutes(), answers.mostMs(), lost.isEmpty(), faults);
+        return report(hub, spent, floor, byMinute.minutes(), answers.mostMs(), jammingHtlcs, lost.isEmpty(), faults);
+    }
+
+    /** Returns when the hub takes no more of the jam, also after its kill; at once if there is neither. */
+    private Jam attack(FloodedHub flooded) throws IOException, InterruptedException {
+        if (settings.crowd().jamming().isOn()) {
+            progress.accept("jamming until the hub refuses");
+        }
+        Jam jam = flood.jam(flooded.crowd().peers());
+        jam.awaitFull();
+        if (settings.surroundings().killHub()) {
+            // The warm-up stands for a history of weeks, which would have been stored.
+            Thread.sleep(ReputationUpkeep.PAUSE.multipliedBy(2));
+            progress.accept("killing the hub, and starting it again");
+            flooded.killAndRestart();
+            jam.awaitFull();
+        }
+        return jam;
     }
 
     /** A hub that stays is to keep no channel. @return what is wrong if it does: the report must not be lost for it */
@@ -116,7 +137,7 @@ public final class FloodRun {
     }
 
     private FloodReport report(HubUnderTest hub, Spent spent, CryptoFloor floor, List<FloodReport.Minute> minutes,
-            double answerMs, boolean conserved, List<String> wrong) throws IOException {
+            double answerMs, int jammingHtlcs, boolean conserved, List<String> wrong) throws IOException {
         Measurements m = flood.measurements();
         Histogram latency = m.latency();
         long settled = m.count(Outcome.SETTLED);
@@ -124,7 +145,8 @@ public final class FloodRun {
         Map<String, Double> split = new LinkedHashMap<>();
         spent.hubMsBy().forEach((part, ms) -> split.put(part.words(), ms / each));
         return new FloodReport(settled, m.failed(), m.count(Outcome.FAILED_AS_EXPECTED), m.count(Outcome.REFUSED),
-                m.count(Outcome.UNSENT), m.elapsedSeconds(), settled / Math.max(1e-3, m.elapsedSeconds()),
+                m.count(Outcome.UNSENT), 100.0 * settled / Math.max(1, m.ended() - m.count(Outcome.FAILED_AS_EXPECTED)),
+                jammingHtlcs, m.elapsedSeconds(), settled / Math.max(1e-3, m.elapsedSeconds()),
                 ms(latency, 50), ms(latency, 90), ms(latency, 99), latency.getMaxValue() / NANOS_PER_MS,
                 spent.hubMs() / each, split, spent.databaseMs() / each, spent.signerMs() / each,
                 (spent.peersMs() - floor.spentMs()) / each, floor.ms(),

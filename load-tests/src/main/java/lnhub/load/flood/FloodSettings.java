@@ -49,28 +49,37 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
 
     /** Who pays whom, and how these peers behave. */
     record Crowd(int senders, int receivers, int idle, int channelsEach, long capacitySat, boolean bothWays,
-            double popularity, int gatherMs, int checkEvery, boolean dialable) {
+            double popularity, int gatherMs, int checkEvery, boolean dialable, Jamming jamming) {
         int size() {
             return payers() + idle;
         }
 
-        /** Those that pay and are paid; they come first. */
+        /** Those that have HTLCs: first the honest ones, then jammers, then holders. */
         int payers() {
+            return honest() + jamming.jammers + jamming.holders;
+        }
+
+        int honest() {
             return senders + receivers;
+        }
+    }
+
+    /** The new peers of a {@link Jam}. @param sat of each of its HTLCs */
+    record Jamming(int jammers, int holders, long sat) {
+        boolean isOn() {
+            return jammers + holders > 0;
         }
     }
 
     record Amounts(long sat, double spread) {
     }
 
-    /** Shares of all payments. @param jammers how many of the senders have each payment of theirs held */
-    record Failures(double atPayee, double atHub, double held, int heldSeconds, int jammers) {
-        boolean areSomeHeld() {
-            return held > 0 || jammers > 0;
-        }
+    /** Shares of all payments. */
+    record Failures(double atPayee, double atHub, double held, int heldSeconds) {
     }
 
-    record Surroundings(int leavingPerMinute, int awaySeconds, int blockSeconds, int onionFlooders, String tower) {
+    record Surroundings(int leavingPerMinute, int awaySeconds, int blockSeconds, int onionFlooders, String tower,
+            boolean killHub) {
     }
 
     /** The hub that is started for the flood, unless there is one that runs. */
@@ -153,10 +162,14 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
         }
     }
 
+    boolean areSomeHeld() {
+        return failures.held > 0 || crowd.jamming.isOn();
+    }
+
     /** How many come while a payee holds a payment: if it expired meanwhile, the hub would close the channel. */
     int heldBlocks() {
         int apart = surroundings.blockSeconds();
-        return failures.areSomeHeld() && apart > 0 ? failures.heldSeconds() / apart : 0;
+        return areSomeHeld() && apart > 0 ? failures.heldSeconds() / apart : 0;
     }
 
     private static FloodSettings of(Config c) {
@@ -168,14 +181,15 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
                 whole(c, "idle", 0, MOST_PEERS),
                 whole(c, "channels-each", 1, 8), range(c, "capacity-sat", 100_000, MOST_SAT),
                 c.getBoolean("both-ways"), number(c, "popularity", 10), whole(c, "gather-ms", 0, 10_000),
-                whole(c, "check-every", 1, MOST_PAYMENTS), c.getBoolean("dialable"));
+                whole(c, "check-every", 1, MOST_PAYMENTS), c.getBoolean("dialable"),
+                new Jamming(whole(c, "jammers", 0, MOST_PEERS), whole(c, "holders", 0, MOST_PEERS),
+                        range(c, "jam-sat", 1, MOST_SAT)));
         Amounts amounts = new Amounts(range(c, "amount-sat", 1, MOST_SAT / 50), number(c, "spread", 10));
         Failures failures = new Failures(number(c, "fail-at-payee", 1), number(c, "fail-at-hub", 1),
-                number(c, "held", 1), whole(c, "held-seconds", 1, MOST_SECONDS),
-                whole(c, "jammers", 0, MOST_PEERS));
+                number(c, "held", 1), whole(c, "held-seconds", 1, MOST_SECONDS));
         Surroundings surroundings = new Surroundings(whole(c, "leaving-per-minute", 0, MOST_PEERS),
                 whole(c, "away-seconds", 0, MOST_SECONDS), whole(c, "block-seconds", 0, MOST_SECONDS),
-                whole(c, "onion-flooders", 0, MOST_PEERS), c.getString("tower"));
+                whole(c, "onion-flooders", 0, MOST_PEERS), c.getString("tower"), c.getBoolean("kill-hub"));
         refuse(!FloodTower.SETTING.matcher(surroundings.tower).matches(),
                 "tower must be none, accepting, stalled or PUBKEY@HOST:PORT, is " + surroundings.tower);
         return new FloodSettings(length, arrival, crowd, amounts, failures, surroundings, c.getLong("seed"), hub(c),
@@ -187,8 +201,8 @@ public record FloodSettings(Length length, Arrival arrival, Crowd crowd, Amounts
         refuse(amounts.sat > crowd.capacitySat / 50, "amount-sat must be at most a fiftieth of capacity-sat");
         refuse(failures.atPayee + failures.atHub + failures.held > 1 + 1e-9,
                 "fail-at-payee, fail-at-hub and held are shares of all payments: together 1 at most");
-        refuse(failures.jammers > crowd.senders, "jammers are some of the senders: at most " + crowd.senders
-                + ", not " + failures.jammers);
+        refuse(surroundings.killHub && (hub.journal == Journal.H2 || hub.running.isPresent()),
+                "kill-hub needs hub.journal=postgres, and a hub that the flood starts itself");
         refuse(surroundings.onionFlooders > crowd.idle, "onion-flooders are some of the idle peers: at most "
                 + crowd.idle + ", not " + surroundings.onionFlooders);
         refuse(arrival.inTurn && crowd.popularity > 0, "in-turn makes all receivers alike: popularity must be 0");

@@ -151,6 +151,15 @@ public final class FloodedHub implements AutoCloseable {
                 () -> hub.isSettled() && busy.stream().allMatch(SyntheticChannel::isUp));
     }
 
+    /** Returns when the channels of all payers are back. */
+    void killAndRestart() throws IOException, InterruptedException {
+        crowd.expectBreaks();
+        hub.killAndRestart();
+        new Await(SETTLED_IN_SECONDS).until("the channels to resume", () -> hub.hasActive(payers().size()
+                * settings.crowd().channelsEach()) && payers().stream().flatMap(peer -> peer.channels().stream())
+                .allMatch(SyntheticChannel::isUp));
+    }
+
     public HubUnderTest hub() {
         return hub;
     }

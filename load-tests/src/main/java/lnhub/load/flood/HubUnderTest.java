@@ -153,6 +153,16 @@ public final class HubUnderTest implements AutoCloseable {
         }
     }
 
+    /** SIGKILL for its first process. Returns when that runs again, and channels have stopped moving. */
+    void killAndRestart() throws IOException, InterruptedException {
+        LocalCluster processes = cluster.orElseThrow();
+        processes.kill(0);
+        processes.start(0);
+        processes.await(0);
+        pids = processes.running().stream().map(NodeFile::pid).toList();
+        new Await(SETTLED_SECONDS).until("the hub's processes to be up again", this::isSettled);
+    }
+
     /** Whether there is a process that can be asked, and channels do not move any more, see {@link LocalCluster}. */
     public boolean isSettled() {
         List<NodeClient> clients = clients();

@@ -57,6 +57,11 @@ record Payment(Kind kind, SyntheticPeer payer, List<SyntheticChannel> over, Synt
         return new Flood.Wish(over.getFirst(), named, dueNanos);
     }
 
+    /** @return whether one of the payer's channels had room for it */
+    boolean offer() {
+        return over.stream().anyMatch(channel -> channel.offer(amountMsat + feeMsat, hash, firstExpiry, onion.onion()));
+    }
+
     Outcome outcome(Settlement settlement) {
         if (settlement instanceof Settlement.Fulfilled(Bytes32 shown, _, _)) {
             return kind == Kind.PAID && Hashes.sha256(shown.unsafeArray()).equals(hash) ? Outcome.SETTLED

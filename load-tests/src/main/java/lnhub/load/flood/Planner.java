@@ -43,7 +43,7 @@ final class Planner {
         this.settings = settings;
         this.hubId = hubId;
         this.senders = peers.subList(0, settings.crowd().senders());
-        this.receivers = peers.subList(settings.crowd().senders(), settings.crowd().payers());
+        this.receivers = peers.subList(settings.crowd().senders(), settings.crowd().honest());
         this.popularity = popularity(receivers.size(), settings.crowd().popularity());
         this.random = new SplittableRandom(settings.seed());
     }
@@ -86,8 +86,7 @@ final class Planner {
         if (!payee.reserve(amountMsat)) {
             return Optional.empty();
         }
-        boolean jams = senders.indexOf(payer) >= senders.size() - settings.failures().jammers();
-        Kind kind = jams ? Kind.HELD : kind(chance.nextDouble());
+        Kind kind = kind(chance.nextDouble());
         SyntheticChannel named = payee.channels().get(chance.nextInt(payee.channels().size()));
         List<SyntheticChannel> over = settings.arrival().inTurn() ? payer.channelsInTurn() : payer.channels();
         return makeOrRelease(new Order(kind, payer, over, payee, named, amountMsat, dueNanos, measured), chance);
@@ -104,6 +103,12 @@ final class Planner {
         }
         return makeOrRelease(new Order(Kind.PAID, payer, List.of(wish.from()), payee, wish.to(), amountMsat,
                 wish.dueNanos(), true), chance);
+    }
+
+    /** One that is held. No room is kept for it: it is to fill the channels. */
+    Optional<Payment> jamming(SyntheticPeer payer, SyntheticPeer payee, long amountMsat) {
+        return make(new Order(Kind.HELD, payer, payer.channelsInTurn(), payee, payee.channelsInTurn().getFirst(),
+                amountMsat, System.nanoTime(), false), 0, split());
     }
 
     private SyntheticPeer peerOf(SyntheticChannel channel) {

@@ -11,7 +11,11 @@ public enum Scene {
     /** Many channels, so that hardly any do. */
     WIDE("warm-up=10000", "senders=100", "receivers=100", "spread=2"),
     /** One payment at a time, in a young JVM. */
-    CALM("warm-up=200", "payments=300", "rate=5", "spread=2", "gather-ms=0");
+    CALM("warm-up=200", "payments=300", "rate=5", "spread=2", "gather-ms=0"),
+    /** New peers send payments that are held behind the honest peers, and so fill the channels to those. */
+    JAM_IN("jammers=64", "held-seconds=3600", "payments=300", "rate=3"),
+    /** Honest peers pass on payments that new peers hold, which fills the channels from the honest ones. */
+    JAM_OUT("holders=8", "held-seconds=3600", "payments=300", "rate=3");
 
     private final List<String> settings;
 
@@ -26,6 +30,6 @@ public enum Scene {
 
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -10,6 +10,8 @@ import java.util.OptionalDouble;
  *
  * @param refused by the hub, which had too much to do, or no way to a payee that was away
  * @param unsent for which the payer had no room
+ * @param settledPercent of the honest payments that were not made to fail
+ * @param jammingHtlcs held by an attack at the end
  * @param hubCpuMsPerForward of all that the hub's processes did while these payments were under way, by settled payment
  * @param hubCpuMsPerForwardBy the same by what it was spent on; empty where the system does not tell
  * @param databaseCpuMsPerForward of a PostgreSQL that was started for the flood; else 0
@@ -25,6 +27,7 @@ import java.util.OptionalDouble;
  * @param settings all of them, by their names
  */
 public record FloodReport(long settled, long failed, long failedAsExpected, long refused, long unsent,
+        double settledPercent, int jammingHtlcs,
         double elapsedSeconds, double forwardsPerSecond, double p50Ms, double p90Ms, double p99Ms, double maxMs,
         double hubCpuMsPerForward, Map<String, Double> hubCpuMsPerForwardBy, double databaseCpuMsPerForward,
         double signerCpuMsPerForward,
@@ -108,6 +111,9 @@ public record FloodReport(long settled, long failed, long failedAsExpected, long
                 """, settled, elapsedSeconds, forwardsPerSecond, failed, failedAsExpected, refused, unsent, p50Ms,
                 p90Ms, p99Ms, maxMs, hubCpuMsPerForward, cryptoFloorMs, peersCpuMsPerForward)
                 + split()
+                + (jammingHtlcs == 0 ? "" : String.format(Locale.ROOT,
+                        "jamming       %,d HTLCs were held; %.1f %% of the honest payments settled%n", jammingHtlcs,
+                        settledPercent))
                 + (signerCpuMsPerForward == 0 ? ""
                         : String.format(Locale.ROOT, "signer        %.2f ms of CPU each%n", signerCpuMsPerForward))
                 + (databaseCpuMsPerForward == 0 ? ""

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Short floods through hubs in processes of their own. */
@@ -44,6 +45,18 @@ class FloodIT {
         assertThat(report.failedAsExpected()).isPositive();
         assertThat(report.settled()).isGreaterThan(200);
         assertThat(report.hubCpuMsPerForward()).isGreaterThan(report.cryptoFloorMs());
+    }
+
+    /** With dust, so that the full channels cost no signatures. */
+    @ParameterizedTest
+    @CsvSource({"JAM_IN, jammers=8", "JAM_OUT, holders=2"})
+    void peersWithAHistoryPayThroughAJamAndAKill(Scene scene, String attackers) throws Exception {
+        FloodReport report = new FloodRun(FloodSettings.read(Optional.of(scene), Optional.empty(), List.of(attackers,
+                "senders=1", "receivers=1", "warm-up=50", "payments=30", "jam-sat=10", "kill-hub=true")),
+                System.out::println).run();
+        assertThat(report.wrong()).isEmpty();
+        assertThat(report.jammingHtlcs()).as("the common part of two channels").isEqualTo(2 * 290);
+        assertThat(report.settledPercent()).isEqualTo(100);
     }
 
     /** Ten steps of the commitment dance; a look at the channel may come between the two of a write. */

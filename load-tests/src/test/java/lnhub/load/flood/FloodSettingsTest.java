@@ -56,7 +56,7 @@ class FloodSettingsTest {
             payments=many      | payments
             payments           | Key
             amount-sat=2000001 | amount-sat must be at most a fiftieth of capacity-sat
-            jammers=5          | jammers are some of the senders: at most 4, not 5
+            kill-hub=true      | kill-hub needs hub.journal=postgres
             hub.processes=3    | hub.processes above 1 needs hub.journal=postgres
             hub.pid=1          | hub.pid is that of a node that runs, and needs hub.address
             hub.launcher=none  | hub.launcher must be the bin/hub of a checkout or a distribution, is none

@@ -55,7 +55,8 @@ class ReportPageTest {
         Map<String, Double> split = new LinkedHashMap<>();
         split.put("cryptography", 0.35);
         split.put("garbage collector", 0.01);
-        return new FloodReport(90_000, 200, 200, 0, 0, 100, 900, 350.5, 900, 2_100, 2_500, 1.25, split, 0.2, 0, 0.4,
+        return new FloodReport(90_000, 200, 200, 0, 0, 100, 0, 100, 900, 350.5, 900, 2_100, 2_500, 1.25, split,
+                0.2, 0, 0.4,
                 0.3,
                 14.2, 0.4, 5.1, new FloodReport.Journal(0.03, 5.5, 1_200),
                 new FloodReport.Memory(200 << 20, 600 << 20, 90 << 20, 900), 40, wrong.isEmpty(), wrong,
