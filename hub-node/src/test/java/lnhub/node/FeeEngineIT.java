@@ -107,7 +107,7 @@ class FeeEngineIT {
         FeeDecision raised = decisions(node).getLast();
         assertThat(raised.getRulesList()).extracting(FeeRule::getName).containsExactly("SCARCE", "VALVE");
         assertThat(raised.getAfter().getFeeRatePpm()).isGreaterThan(FIRST_PPM);
-        assertThat(raised.getInputs().getRefillPpm()).as("half of Alice's fee towards Bob, and Bob's").isEqualTo(150);
+        assertThat(raised.getInputs().getRefillPpm()).as("Alice's fee towards Bob, and Bob's").isEqualTo(200);
         assertThat(decisions(node).getFirst().getResult().getForwards()).isEqualTo(PAYMENTS);
         awaitGossip(raised.getAfter().getFeeRatePpm());
         assertThat(heardBy(payer).getInboundFeeRateMilliMsat()).isEqualTo(-raised.getPremiumPpm());

@@ -91,7 +91,7 @@ final class Signals {
                             .ifPresent(towards -> offers.add(new PeerSignals.Offer(
                                     towards.update().feeProportionalMillionths(), channel.capacityMsat()))));
         }
-        return PeerSignals.median(offers);
+        return PeerSignals.cheapestTenthPpm(offers);
     }
 
     private static long returnPpm(PublicKey peer, List<Open> ours, GraphView graph) {

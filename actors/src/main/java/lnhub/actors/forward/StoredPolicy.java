@@ -32,7 +32,7 @@ public record StoredPolicy(RelayPolicy policy, boolean pinned, Former former) {
         return new StoredPolicy(policy, true, Former.NONE);
     }
 
-    /** The same fee without the engine's valve and inbound discount, for when it does not move them any more. */
+    /** The same fee without the engine's HTLC limit and inbound discount, for when it does not move them. */
     public static RelayPolicy withoutEngine(RelayPolicy policy) {
         return new RelayPolicy(policy.feeBaseMsat(), policy.feeProportionalMillionths(), policy.cltvExpiryDelta(),
                 policy.htlcMinimumMsat(), Long.MAX_VALUE);

@@ -155,7 +155,7 @@ public record PolicyCalls(ApiServices services) {
         Optional<StoredPolicy> ofEngine = all.stored(channel.ref()).filter(StoredPolicy::isByEngine);
         if (ofEngine.isPresent() && all.isManagedByEngine(channel.ref()) && !update.namesFee()) {
             RelayPolicy policy = update.applyTo(ofEngine.get().policy());
-            // As the engine's valve does, the largest HTLC follows a smallest that has passed it.
+            // As under the fee engine, the largest HTLC follows a smallest that has passed it.
             return new StoredPolicy(policy.between(policy.htlcMinimumMsat(),
                     Math.max(policy.htlcMinimumMsat(), policy.htlcMaximumMsat())), false, ofEngine.get().former());
         }

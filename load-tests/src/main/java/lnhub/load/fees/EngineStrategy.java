@@ -49,7 +49,7 @@ final class EngineStrategy implements Strategy {
             byte[] number = ByteBuffer.allocate(32).putInt(28, peer.node() + 1).array();
             id = PrivateKey.wrap(number).publicKey();
             channel = new ChannelRef(Bytes32.wrap(number));
-            othersPpm = PeerSignals.median(peer.competing().stream().map(edge ->
+            othersPpm = PeerSignals.cheapestTenthPpm(peer.competing().stream().map(edge ->
                     new PeerSignals.Offer(edge.policy().feeProportionalMillionths(), edge.capacityMsat())).toList());
             returnPpm = peer.incoming().stream().mapToLong(edge -> edge.policy().feeProportionalMillionths()).min()
                     .orElseThrow();

@@ -68,7 +68,7 @@ final class FeeText {
     private static String summary(FeeDecision decision) {
         return format("%s %s %d -> %d ppm (%s)", time(decision.getAtMs()), decision.getApplied() ? "set" : "suggested",
                 decision.getBefore().getFeeRatePpm(), decision.getAfter().getFeeRatePpm(),
-                decision.getRulesList().stream().map(rule -> lower(rule.getName())).collect(Collectors.joining(", ")));
+                decision.getRulesList().stream().map(FeeRule::getTitle).collect(Collectors.joining(", ")));
     }
 
     static String explanation(ExplainFeesResponse answer) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FeeVerbsTest extends VerbsFixture {
     private static final String DECISION = """
             { at_ms: 1700000000000 applied: true margin_ppm: 400 premium_ppm: 120
-              rules { name: 'SCARCE' explanation: 'the balance is low' } rules { name: 'VALVE' }
+              rules { title: 'balance running low' explanation: 'the balance is low' } rules { title: 'largest HTLC' }
               before { fee_rate_ppm: 400 } after { fee_rate_ppm: 520 }
               inputs { capacity_msat: 1000000000 balance_msat: 200000000 days_left: 2 others_ppm: 300
                        present { in_msat: 10000000 out_msat: 110000000 } }
@@ -42,7 +42,7 @@ class FeeVerbsTest extends VerbsFixture {
     void eachAsksTheNodeAndPrintsTextOrJson(String line, String request) throws Exception {
         assertSends(line, request);
         assertThat(out.toString()).containsPattern("103x1x1 +peer +engine +15 % +520 +-120 +250,000 "
-                + " 2023-11-14 22:13 set 400 -> 520 ppm \\(scarce, valve\\)");
+                + " 2023-11-14 22:13 set 400 -> 520 ppm \\(balance running low, largest HTLC\\)");
 
         assertThat(json((line + " --json").split(" ")).findValue("policy").get("fee_rate_ppm").asLong())
                 .isEqualTo(520);

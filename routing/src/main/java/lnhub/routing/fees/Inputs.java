@@ -15,7 +15,7 @@ public record Inputs(long capacityMsat, long balanceMsat, Flow present, Flow las
     static Inputs of(PeerSignals signals, Flow present, Flow lasting) {
         long othersPpm = signals.othersPpm().orElse(0);
         // A circle ends with one of the cheaper channels towards the peer, and then the peer's towards us.
-        long estimate = Math.min(MOST_ESTIMATED_PPM, othersPpm / 2 + signals.returnPpm());
+        long estimate = Math.min(MOST_ESTIMATED_PPM, othersPpm + signals.returnPpm());
         return new Inputs(signals.capacityMsat(), signals.balanceMsat(), present, lasting, othersPpm,
                 signals.paidRefillPpm().orElse(estimate));
     }

@@ -13,7 +13,7 @@ import lnhub.routing.forward.RelayPolicy;
  *
  * @param online whether any of its channels can be used now
  * @param traffic since the last round
- * @param othersPpm what other nodes ask towards it, see {@link #median}
+ * @param othersPpm what other nodes ask towards it, see {@link #cheapestTenthPpm}
  * @param returnPpm what it asks towards us
  * @param paidRefillPpm what a recent rebalancing towards it has cost
  */
@@ -43,9 +43,12 @@ public record PeerSignals(PublicKey peer, boolean online, List<Channel> channels
     public record Offer(long ppm, long capacityMsat) {
     }
 
-    /** The fee up to which half of the capacity is offered; empty if there is none. */
-    public static OptionalLong median(List<Offer> offers) {
-        double left = offers.stream().mapToDouble(Offer::capacityMsat).sum() / 2;
+    /**
+     * The fee up to which a tenth of the capacity is offered; empty if there is none. Payers try the cheapest
+     * channels first, so those are the competition.
+     */
+    public static OptionalLong cheapestTenthPpm(List<Offer> offers) {
+        double left = offers.stream().mapToDouble(Offer::capacityMsat).sum() / 10;
         for (Offer offer : offers.stream().sorted(Comparator.comparingLong(Offer::ppm)).toList()) {
             left -= offer.capacityMsat;
             if (left <= 0) {

@@ -31,6 +31,11 @@ record Premium(long ppm, Optional<Rule> rule) {
         return new Premium(premiumPpm, Optional.empty());
     }
 
+    /** What is asked only because the balance was running low. */
+    static long aboveRefillShare(long premiumPpm, Inputs inputs) {
+        return Math.max(0, premiumPpm - refillShare(inputs));
+    }
+
     /**
      * The cost of refilling, times a guess at the chance that what is sold now will not flow back by itself. The
      * weights are tuned in the market. The chance is rounded to tenths, or the fee would tell the balance.
@@ -39,7 +44,7 @@ record Premium(long ppm, Optional<Rule> rule) {
         Flow flow = inputs.lasting();
         double oneWay = (flow.outMsat() - flow.inMsat())
                 / (flow.outMsat() + flow.inMsat() + inputs.faintFlowMsat());
-        double chance = 0.2 + 0.4 * oneWay + 0.6 * (1 - 2 * inputs.balanceShare());
+        double chance = 0.2 + 0.6 * oneWay + 0.6 * (1 - 2 * inputs.balanceShare());
         return inputs.refillPpm() * Math.round(10 * Math.clamp(chance, 0, 1)) / 10;
     }
 }

@@ -17,7 +17,7 @@ final class Rebalancing {
     private static final long PAUSE_MS = Flow.DAY_MS / 8;
     private static final double LOW_SHARE = 0.45;
     /** A refill is to sell within this time at the lasting flow. */
-    private static final int DAYS = 7;
+    private static final int DAYS = 14;
     private static final double SHARE_THAT_SELLS = 0.7;
 
     private record Side(PublicKey peer, PeerState state, Inputs inputs) {
@@ -27,7 +27,7 @@ final class Rebalancing {
                     * Math.min(inputs.lasting().earnedPpm(), state.margin().ppm() + state.premiumPpm()));
         }
 
-        /** Its premium, and its margin as far as the flow would take the balance within a week. */
+        /** Its premium, and its margin as far as the flow would take the balance within that time. */
         long forgonePpm() {
             return state.premiumPpm() + (long) (state.margin().ppm() * Math.min(1, DAYS / inputs.daysLeft()));
         }

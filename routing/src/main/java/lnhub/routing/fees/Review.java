@@ -31,9 +31,11 @@ record Review(PeerState state, List<FeeDecision> decisions) {
         long bounded = settings.bounded(marginBefore);
         Premium wanted = due ? Premium.next(premiumBefore, bounded, state.sold(), inputs)
                 : new Premium(premiumBefore, Optional.empty());
-        long margin = start.isPresent() || wanted.rule().isPresent() ? bounded
-                : settings.bounded(Margin.next(bounded, inputs, state.decidedMs(), nowMs));
-        long premium = settings.bounded(margin + wanted.ppm()) - margin;
+        long risePpm = wanted.rule().equals(Optional.of(Rule.SCARCE))
+                ? settings.bounded(bounded + Premium.aboveRefillShare(premiumBefore, inputs)) - bounded : 0;
+        long margin = start.isPresent() || wanted.rule().isPresent() ? bounded + risePpm
+                : settings.bounded(Margin.next(bounded, inputs, state, nowMs));
+        long premium = settings.bounded(margin + wanted.ppm() - risePpm) - margin;
         long discount = Discount.ppm(premium, inputs);
 
         List<Rule> rules = new ArrayList<>();
@@ -48,7 +50,7 @@ record Review(PeerState state, List<FeeDecision> decisions) {
         if (discount < premium) {
             rules.add(Rule.DISCOUNT);
         }
-        if (bounded != marginBefore || premium != wanted.ppm()) {
+        if (bounded != marginBefore || premium != wanted.ppm() - risePpm) {
             rules.add(Rule.BOUNDS);
         }
         List<FeeDecision> decisions = new ArrayList<>();
@@ -69,13 +71,13 @@ record Review(PeerState state, List<FeeDecision> decisions) {
         // A suggestion changes no flow. If the next built on it, they would climb to the ceiling.
         PeerState decided = state.decided(nowMs, emergency);
         // The margin outlasts a floor or ceiling that is in its way for a while.
-        return new Review(auto ? decided.announced(margin < bounded ? margin : marginBefore, premium) : decided,
+        return new Review(auto ? decided.announced(margin == bounded ? marginBefore : margin, premium) : decided,
                 decisions);
     }
 
     /**
-     * Where the margin starts: at the highest fee that the channels have of their own, else at what others ask, else
-     * at the node's default.
+     * Where the margin starts: at the highest fee that the channels have of their own, else at what others ask, but
+     * not below {@link Margin#LEAST_START_PPM}.
      *
      * @return empty while the engine's margin holds: the operator has set no other fee since
      */
@@ -84,7 +86,7 @@ record Review(PeerState state, List<FeeDecision> decisions) {
         OptionalLong own = channels.stream().filter(channel -> channel.control() != Control.DEFAULT)
                 .mapToLong(channel -> channel.policy().feeProportionalMillionths()).max();
         if (own.isEmpty()) {
-            return OptionalLong.of(othersPpm.orElse(channels.getFirst().policy().feeProportionalMillionths()));
+            return OptionalLong.of(Math.max(Margin.LEAST_START_PPM, othersPpm.orElse(0)));
         }
         long enginePpm = settings.bounded(state.margin().ppm()) + state.premiumPpm();
         boolean setByOperator = own.getAsLong() != enginePpm && channels.stream()
@@ -95,13 +97,12 @@ record Review(PeerState state, List<FeeDecision> decisions) {
     private static RelayPolicy policy(Channel channel, long ppm, long discountPpm) {
         RelayPolicy now = channel.policy();
         return new RelayPolicy(now.feeBaseMsat(), ppm, now.cltvExpiryDelta(), now.htlcMinimumMsat(),
-                Valve.htlcMaximumMsat(channel), new InboundFee(0, (int) -discountPpm));
+                HtlcMaximum.htlcMaximumMsat(channel), new InboundFee(0, (int) -discountPpm));
     }
 
     private static List<Rule> reasons(List<Rule> ofPeer, Channel channel, RelayPolicy after) {
         List<Rule> rules = new ArrayList<>(ofPeer);
-        boolean valve = after.htlcMaximumMsat() != channel.policy().htlcMaximumMsat();
-        if (valve) {
+        if (after.htlcMaximumMsat() != channel.policy().htlcMaximumMsat()) {
             rules.add(Rule.VALVE);
         }
         if (rules.isEmpty() && after.feeProportionalMillionths() == channel.policy().feeProportionalMillionths()) {

@@ -110,8 +110,8 @@ class FeeEngineTest {
     @CsvSource({
         // mode, who has set the fee, that fee, others ask; the first fee
         "AUTO, UNPINNED, 2400, 2500, 2400", "AUTO, UNPINNED, 30, 2500, 30", "AUTO, UNPINNED, 9000, 50, 5000",
-        "AUTO, ENGINE, 2400, 50, 2400", "AUTO, DEFAULT, 100, 2500, 2500", "AUTO, DEFAULT, 100, 50, 50",
-        "AUTO, DEFAULT, 100, 0, 10", "AUTO, DEFAULT, 100, , 100", "SUGGEST, PINNED, 2400, 50, 2400",
+        "AUTO, ENGINE, 2400, 50, 2400", "AUTO, DEFAULT, 100, 2500, 2500", "AUTO, DEFAULT, 100, 50, 400",
+        "AUTO, DEFAULT, 100, 0, 400", "AUTO, DEFAULT, 100, , 400", "SUGGEST, PINNED, 2400, 50, 2400",
         "SUGGEST, UNPINNED, 2400, 50, 2400", "SUGGEST, DEFAULT, 100, 2500, 2500"})
     void theMarginStartsFromTheChannelsOwnFeeOrFromWhatOthersAsk(Mode mode, Control control, long fee, Long others,
             long first) {
@@ -167,8 +167,8 @@ class FeeEngineTest {
     @ParameterizedTest
     @CsvSource({
         // balance, sat that it sells a day, days; the margin then
-        "100, 0, 6, 400", "100, 0, 7, 320", "100, 0, 14, 256", "100, 0, 365, 10", "25, 0, 365, 10", "24, 0, 365, 400",
-        "100, 1000, 365, 10", "100, 100000, 365, 400"})
+        "100, 0, 2, 400", "100, 0, 3, 320", "100, 0, 6, 256", "100, 0, 365, 10", "25, 0, 365, 10", "24, 0, 365, 400",
+        "100, 1000, 365, 10", "100, 200000, 365, 400"})
     void theMarginFallsTowardsTheFloorWhileTheBalanceDoesNotSell(int balance, long dailySat, int days, long margin) {
         peer.balanceMsat = balance * PERCENT;
         List<FeeDecision> decisions = new ArrayList<>(after(0));
@@ -182,10 +182,38 @@ class FeeEngineTest {
         assertThat(rules(decisions).contains(Rule.IDLE)).isEqualTo(margin < 400);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 400, 520", "2, 520, 676", "3, 676, 879"})
+    void aFeeAtWhichTheBalanceKeepsSellingOutBecomesTheMargin(int times, long margin, long fee) {
+        FeeDecision last = sellOut(times);
+
+        assertThat(List.of(last.marginPpm(), peer.ppm())).containsExactly(margin, fee);
+    }
+
+    @Test
+    void aRisenMarginFallsWhenNobodyPaysIt() {
+        sellOut(3);
+        after(72);
+        assertThat(peer.ppm()).as("without its premium").isEqualTo(676);
+
+        assertThat(after(72)).singleElement().extracting(FeeDecision::marginPpm).isEqualTo(540L);
+    }
+
+    private FeeDecision sellOut(int times) {
+        List<FeeDecision> decisions = after(0);
+        for (int i = 0; i < times; i++) {
+            peer.carry(0, 20);
+            decisions = after(12);
+            peer.balanceMsat = 50 * PERCENT;
+        }
+        return decisions.getFirst();
+    }
+
     @Test
     void aFeeOfNothingRisesWhenTheBalanceIsScarce() {
         settings = new FeeSettings(Mode.AUTO, 0, 5_000, false, 0);
         peer.policy = fee(0);
+        peer.control = Control.UNPINNED;
         after(0);
         peer.carry(0, 13);
         after(12);
@@ -219,8 +247,8 @@ class FeeEngineTest {
     @ParameterizedTest
     @CsvSource({
         // balance, others ask, the peer asks, refilling has cost, premium
-        "50, 0, 0, , 0", "50, 1000, 500, , 200", "25, 1000, 500, , 500", "26, 1000, 500, , 500",
-        "90, 1000, 500, , 0", "25, 1000, 500, 300, 150", "25, 0, 4000000000, , 1250"})
+        "50, 0, 0, , 0", "50, 500, 500, , 200", "25, 500, 500, , 500", "26, 500, 500, , 500",
+        "90, 500, 500, , 0", "25, 500, 500, 300, 150", "25, 0, 4000000000, , 1250"})
     void thePremiumCoversAShareOfRefilling(int balance, long others, long back, Long paid, long premium) {
         peer.balanceMsat = balance * PERCENT;
         peer.othersPpm = OptionalLong.of(others);
@@ -260,7 +288,7 @@ class FeeEngineTest {
 
         peer.carry(0, 9);
         assertThat(after(1)).isEmpty();
-        assertThat(rules(after(11))).containsExactly(Rule.SCARCE, Rule.DISCOUNT, Rule.VALVE);
+        assertThat(rules(after(11))).containsExactly(Rule.SCARCE, Rule.VALVE);
     }
 
     @ParameterizedTest
@@ -398,8 +426,9 @@ class FeeEngineTest {
 
     @Test
     void whatOthersAskIsWeighedByCapacity() {
-        assertThat(PeerSignals.median(List.of(new PeerSignals.Offer(900, 5), new PeerSignals.Offer(1, 1),
-                new PeerSignals.Offer(2, 1), new PeerSignals.Offer(300, 4)))).hasValue(300);
-        assertThat(PeerSignals.median(List.of())).isEmpty();
+        assertThat(PeerSignals.cheapestTenthPpm(List.of(new PeerSignals.Offer(900, 50),
+                new PeerSignals.Offer(1, 1), new PeerSignals.Offer(2, 1), new PeerSignals.Offer(300, 4))))
+                .hasValue(300);
+        assertThat(PeerSignals.cheapestTenthPpm(List.of())).isEmpty();
     }
 }

@@ -92,7 +92,8 @@ public final class FeeMessages {
         var decision = decided.decision();
         FeeDecision.Builder message = FeeDecision.newBuilder().setAtMs(decided.atMs())
                 .setApplied(decided.applied()).addAllRules(decision.rules().stream().map(rule ->
-                        FeeRule.newBuilder().setName(rule.name()).setExplanation(rule.explanation()).build()).toList())
+                        FeeRule.newBuilder().setName(rule.name()).setTitle(rule.title())
+                                .setExplanation(rule.explanation()).build()).toList())
                 .setInputs(inputs(decision.inputs())).setMarginPpm(decision.marginPpm())
                 .setPremiumPpm(decision.premiumPpm()).setBefore(policy(decision.before()))
                 .setAfter(policy(decision.after()));

@@ -115,7 +115,7 @@ function engine({fee_engine: state}) {
       what: named(alias, id),
       figure: `${number(last.before.fee_rate_ppm)} \u2192 ${number(last.after.fee_rate_ppm)} ppm`,
       more: `${last.applied ? 'set' : 'suggested'} ${moment(+last.at_ms)}: `
-          + last.rules.map(rule => rule.name.toLowerCase().replaceAll('_', ' ')).join(', ')}))];
+          + last.rules.map(rule => rule.title).join(', ')}))];
   lines(byId('engine'), all, line => all.indexOf(line), line => line, 'Not available.');
 }
 

@@ -4,11 +4,11 @@ package lnhub.routing.fees;
  * Keeps payers from trying what a channel cannot carry, by its htlc_maximum_msat. The steps are fixed shares of the
  * capacity and far apart, so gossip shows only the range in which the balance lay at the last update.
  */
-final class Valve {
+final class HtlcMaximum {
     private static final int STEPS = 5;
     private static final int FACTOR = 4;
 
-    private Valve() {
+    private HtlcMaximum() {
     }
 
     /** The lowest step that is above the balance: a tighter one turns away large HTLCs that would have passed. */
