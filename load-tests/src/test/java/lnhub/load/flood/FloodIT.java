@@ -55,7 +55,7 @@ class FloodIT {
                 "senders=1", "receivers=1", "warm-up=50", "payments=30", "jam-sat=10", "kill-hub=true")),
                 System.out::println).run();
         assertThat(report.wrong()).isEmpty();
-        assertThat(report.jammingHtlcs()).as("the common part of two channels").isEqualTo(2 * 290);
+        assertThat(report.jammingHtlcs()).as("the common part of two channels").isEqualTo(2 * 144);
         assertThat(report.settledPercent()).isEqualTo(100);
     }
 

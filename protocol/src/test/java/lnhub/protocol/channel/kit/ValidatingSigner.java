@@ -41,7 +41,7 @@ import lnhub.protocol.units.ChannelRef;
 public final class ValidatingSigner {
     private static final int BURIED_DEPTH = 3;
     private static final Set<Rule> LIMITS =
-            EnumSet.of(Rule.DAILY_BUDGET, Rule.DAILY_FEE_BUDGET, Rule.MAX_IN_FLIGHT, Rule.STOPPED);
+            EnumSet.of(Rule.DAILY_BUDGET, Rule.MAX_IN_FLIGHT, Rule.STOPPED);
 
     /** Each kind of request that was refused, with the rule. */
     public final Set<String> refusals = new TreeSet<>();
@@ -59,7 +59,7 @@ public final class ValidatingSigner {
     private int lag;
     private long claimFeesSpentSat;
     private boolean wasStopped;
-    
+    private boolean feesUnbounded;
 
     /** The node asks it from now on. */
     public ValidatingSigner(TestNode node, SignerMode mode, Collection<ChannelState> open) {
@@ -76,6 +76,11 @@ public final class ValidatingSigner {
     public ValidatingSigner limit(String setting, long sat) {
         policy = Records.with(policy, setting, sat);
         return this;
+    }
+
+    /** For feerates beyond the sweeper's promise: claims may then need more than both budgets and their allowance. */
+    public void expectUnboundedFees() {
+        feesUnbounded = true;
     }
 
     public SignerPolicy policy() {
@@ -113,6 +118,8 @@ public final class ValidatingSigner {
             case SIGNED_SUCCESSOR -> height < highest;
             case KNOWN_INPUTS -> Rules.inputs(request).stream().anyMatch(this::isSpentOrUndone);
             case FINAL_CLOSE -> !(journal.durable() instanceof OnChain ending && ending.spend().isPresent());
+            case DAILY_FEE_BUDGET -> request instanceof SignerRequest.SignClaim ? feesUnbounded
+                    : tight && request instanceof SignerRequest.Approval;
             default -> tight && request instanceof SignerRequest.Approval && LIMITS.contains(refused.rule());
         }));
         return refusal;

@@ -44,9 +44,15 @@ public final class Scenario {
     int crashesPerMille;
     long seed;
     SignerMode signer = SignerMode.NONE;
+    boolean outsideBounds;
 
     public Scenario signedWith(SignerMode mode) {
         signer = mode;
+        return this;
+    }
+
+    public Scenario outsideBounds() {
+        outsideBounds = true;
         return this;
     }
 

@@ -284,10 +284,19 @@ public final class ScenarioChannel {
 
     /** The hub's HTLCs that the peer has taken for good. */
     long paidSat() {
+        return keptByPeerSat(false);
+    }
+
+    /** Its own HTLCs that a cheater has got back. A signer counts every output of a revoked commitment as ours. */
+    long unpunishedHtlcsSat() {
+        return plan.revoked ? keptByPeerSat(true) : 0;
+    }
+
+    private long keptByPeerSat(boolean incoming) {
         ChainTransaction closed = closedBy().orElseThrow().transaction();
         return IntStream.range(0, closed.outputs().size()).filter(output -> !isHubs(closed.outPoint(output)))
                 .mapToLong(output -> closed.outputs().get(output).amountSat())
-                .filter(sat -> amounts.contains(sat) && !planned(sat * 1000).incoming()).sum();
+                .filter(sat -> amounts.contains(sat) && planned(sat * 1000).incoming() == incoming).sum();
     }
 
     /** Those that the hub has, but took only when the peer could have: a peer that outbids it would have them. */

@@ -91,6 +91,9 @@ public final class ScenarioRun {
         ValidatingSigner signer = new ValidatingSigner(hub, scenario.signer,
                 channels.stream().map(channel -> channel.hub.state()).toList()).follow(chain.ledger, 0);
         signer.limit("dailyBudgetSat", signer.policy().dailyBudgetSat() + offeredSat);
+        if (scenario.outsideBounds) {
+            signer.expectUnboundedFees();
+        }
     }
 
     public static ScenarioRun of(Scenario scenario, SweepFault fault) {

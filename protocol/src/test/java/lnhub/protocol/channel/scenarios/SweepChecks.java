@@ -79,7 +79,8 @@ public record SweepChecks(ScenarioRun run) {
     /** Fees beyond their budget count as spending. */
     private void checkAccounts(ValidatingSigner signer) {
         long paidSat = run.channels.stream().mapToLong(ScenarioChannel::paidSat).sum();
-        signer.checkAccounts(1000 * paidSat, 1000 * (paidSat + signer.claimFeesSpentSat()), 0);
+        long unpunishedSat = run.channels.stream().mapToLong(ScenarioChannel::unpunishedHtlcsSat).sum();
+        signer.checkAccounts(1000 * paidSat, 1000 * (paidSat + unpunishedSat + signer.claimFeesSpentSat()), 0);
     }
 
     long lostSat() {

@@ -84,7 +84,7 @@ class SweepSimulationTest {
 
     private static LongConsumer outside(CommitmentFormat format) {
         return seed -> new SweepChecks(ScenarioRun.of(RandomScenarios.outside(seed, format).scenario()
-                .signedWith(SignerMode.of(seed)), SweepFault.NONE)).always();
+                .outsideBounds().signedWith(SignerMode.of(seed)), SweepFault.NONE)).always();
     }
 
     private static void run(long first, int count, LongConsumer check) {
