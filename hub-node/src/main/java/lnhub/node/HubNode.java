@@ -156,6 +156,7 @@ public final class HubNode implements RunningNode {
         Networks network = Networks.of(config.network());
         NodeSigner signer = new LocalNodeSigner(keys.nodeKey());
         nodeId = signer.nodeId();
+        ImportedIdentity.requireKeyOfBackup(keys, folder.path(), config.network());
         HikariDataSource tables = own(DatabaseStartup.open(journal, TABLE_CONNECTIONS, DATABASE_WITHIN));
         folder.shutJournal();
         OlderDatabaseOnce older = OlderDatabaseOnce.read(folder.path(), config.journal().olderDatabase());

@@ -2,6 +2,7 @@ package lnhub.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -9,11 +10,14 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
 import lnhub.actors.node.NodeSettings;
+import lnhub.node.config.Networks;
 import lnhub.node.config.NodeConfig.OlderDatabase;
 import lnhub.node.seed.LndKeyFile;
 import lnhub.persistence.tables.LndImportTable;
 import lnhub.persistence.tables.LndImportTable.Import;
 import lnhub.persistence.tables.LndImportTable.State;
+import lnhub.protocol.crypto.NodeSeed;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.signer.HubKeys;
 import lnhub.protocol.units.WrittenText;
 
@@ -52,6 +56,25 @@ public final class ImportedIdentity {
         }
         return new ImportedIdentity(table, found.or(() -> Optional.of(keys).filter(HubKeys::isFromLnd)
                 .map(_ -> new Import(UUID.randomUUID().toString(), State.STARTED, "", keys.seedId(), "", 0))));
+    }
+
+    /** Before a database is made. @throws IllegalStateException if that would be under another id than the node's */
+    static void requireKeyOfBackup(HubKeys keys, Path folder, String network) {
+        if (!keys.isFromLnd()) {
+            KeptBackup.owner(folder, network, keys::secret).filter(Predicate.not(keys.nodeKey().publicKey()::equals))
+                    .ifPresent(owner -> {
+                        throw new IllegalStateException("the " + BackupFile.NAME + " in " + folder + " is of node "
+                                + owner + ", which has moved in from lnd: run \"hub import-lnd key\" first");
+                    });
+        }
+    }
+
+    /** The id that a node with this seed has in this folder, if that tells of a move from lnd. */
+    public static Optional<PublicKey> idIn(Path folder, NodeSeed seed, String network) throws IOException {
+        Optional<PublicKey> ofKey = LndKeyFile.read(folder, seed)
+                .map(file -> file.rootKey().nodeKey(Networks.of(network).isMainnet()).publicKey());
+        return ofKey.or(() -> KeptBackup.owner(folder, network, seed::secret))
+                .filter(Predicate.not(seed.nodeKey().publicKey()::equals));
     }
 
     private static Optional<String> refusal(Import row, HubKeys keys, Path keyFile) {

@@ -13,9 +13,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import lnhub.node.command.Hub;
+import lnhub.node.config.SignerProcessConfig;
 import lnhub.node.sandbox.processes.FreePort;
 import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.node.sandbox.processes.LocalCluster;
+import lnhub.node.seed.SeedFile;
+import lnhub.node.signersetup.RunningSigner;
+import lnhub.node.signersetup.SignerFolder;
 import lnhub.ops.hubrpc.MetricsRequest;
 import lnhub.protocol.crypto.PublicKey;
 
@@ -78,14 +82,15 @@ final class ImportedHub implements AutoCloseable {
         return type("", "import-lnd", "check", "--lnddir", lnddir, "--json");
     }
 
-    Cli.Result run(Path lnddir) throws IOException {
-        return type(lnd.words() + "\n", "import-lnd", "run", "--lnddir", lnddir, "--data-folder", folder(), "--yes",
-                "--lnd-passphrase-file", passphraseFile());
+    Cli.Result run(Path lnddir, String... flags) throws IOException {
+        return type(lnd.words() + "\n", Stream.concat(Stream.of("import-lnd", "run", "--lnddir", lnddir,
+                "--data-folder", folder(), "--yes", "--lnd-passphrase-file", passphraseFile()), Stream.of(flags))
+                .toArray());
     }
 
     /** Runs the import, which must succeed, and gives the other processes the root key. */
-    void moveIn(Path lnddir) throws IOException {
-        succeed(run(lnddir));
+    void moveIn(Path lnddir, String... flags) throws IOException {
+        succeed(run(lnddir, flags));
         for (Path other : folders.subList(1, folders.size())) {
             Files.copy(folder().resolve(ROOT_KEY), other.resolve(ROOT_KEY));
         }
@@ -100,8 +105,9 @@ final class ImportedHub implements AutoCloseable {
                 passphraseFile());
     }
 
-    Cli.Result sweep() throws IOException {
-        return type("", "import-lnd", "sweep", "--data-folder", folder());
+    Cli.Result sweep(String... flags) throws IOException {
+        return type(lnd.words() + "\n", Stream.concat(Stream.of("import-lnd", "sweep", "--data-folder", folder(),
+                "--lnd-passphrase-file", passphraseFile()), Stream.of(flags)).toArray());
     }
 
     private Path passphraseFile() throws IOException {
@@ -148,6 +154,22 @@ final class ImportedHub implements AutoCloseable {
         for (HubProcess process : processes) {
             running.add(process.await());
         }
+    }
+
+    /** By the steps that "hub signer adopt" prints. The hub is stopped afterwards. */
+    RunningSigner adopt(SignerFolder signer) throws Exception {
+        stop();
+        int port = FreePort.find();
+        System.out.println(SignerOperator.succeed(SignerOperator.run("adopt --config " + folder().resolve("node.conf")
+                + " --signer-folder " + signer.path() + " --signer-port " + port)));
+        for (Path other : folders.subList(1, folders.size())) {
+            Files.delete(other.resolve(SeedFile.NAME));
+            Files.deleteIfExists(other.resolve(ROOT_KEY));
+            signer.copyToHub(other);
+            Files.writeString(other.resolve("node.conf"), SignerFolder.hubSetting("127.0.0.1", port),
+                    StandardOpenOption.APPEND);
+        }
+        return RunningSigner.start(SignerProcessConfig.read(signer.settings()));
     }
 
     /** Until no channel moves between the processes any more. */

@@ -7,11 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
-import lnhub.node.config.SignerProcessConfig;
-import lnhub.node.sandbox.processes.FreePort;
 import lnhub.node.seed.SeedFile;
 import lnhub.node.signersetup.RunningSigner;
 import lnhub.node.signersetup.SignerFolder;
@@ -76,7 +73,8 @@ class InteropAdoptionIT {
         Closed closed = new Closed(openFrom(lnd), openFrom(lnd), openFrom(lnd), openFrom(cln), openFrom(cln));
         forwardBothWays();
 
-        adopt();
+        running = hub.adopt(signer);
+        startHub();
         forwardBothWays();
         try (PaymentFlow flow = new PaymentFlow(lnd, cln)) {
             for (String verb : List.of("in --amt 500000", "out --amt 200000")) {
@@ -146,21 +144,6 @@ class InteropAdoptionIT {
                 + lnd.heldInvoice(hubId, HELD_SAT * 1000);
         Thread.ofPlatform().daemon().start(() -> hub.tell(payment));
         await("the HTLC to be held", () -> lnd.committedHtlcs(hubId, funding) == 1);
-    }
-
-    /** By the steps that the command prints. */
-    private void adopt() throws Exception {
-        hub.stop();
-        int port = FreePort.find();
-        System.out.println(SignerOperator.succeed(SignerOperator.run("adopt --config "
-                + hub.folder().resolve("node.conf") + " --signer-folder " + signer.path() + " --signer-port " + port)));
-        Path second = hub.folders().getLast();
-        Files.delete(second.resolve(SeedFile.NAME));
-        signer.copyToHub(second);
-        Files.writeString(second.resolve("node.conf"), SignerFolder.hubSetting("127.0.0.1", port),
-                StandardOpenOption.APPEND);
-        running = RunningSigner.start(SignerProcessConfig.read(signer.settings()));
-        startHub();
     }
 
     private void goBack() throws Exception {

@@ -191,7 +191,8 @@ class InteropImportIT {
         network.chain().call("sendrawtransaction", revoked);
         forceCloseByPeer(closedAsCopied);
         use(network.hub(lnd, 1));
-        hub.moveIn(copy);
+        requireRefused(hub.run(copy), "may be an old copy");
+        hub.moveIn(copy, "--stopped-since");
         forceCloseByPeer(closedAhead);
         hub.start();
         funds.requireClosed(Map.of(closedAsCopied, "REMOTE_FORCE_CLOSE", closedAhead, "REMOTE_FORCE_CLOSE", breached,

@@ -219,6 +219,14 @@ public final class BookCalls {
         return audit.copy();
     }
 
+    /** Books a transaction as the sweep of lnd's wallet, once it has confirmed. */
+    public CompletionStage<Void> markImport(Bytes32 txid, long feeSat) {
+        return blocking.ask(() -> {
+            books.imports().put(txid, feeSat);
+            return null;
+        });
+    }
+
     /** Takes forwards out of the history, and returns their totals. The books stay as they are. */
     public CompletionStage<ForwardingHistory.Totals> deleteForwards(Instant before) {
         Refusals.check(!before.isAfter(Instant.ofEpochMilli(keeper.now().ms()).minus(LEAST_KEPT).plusSeconds(1)),

@@ -63,8 +63,15 @@ record ChainBookings(WalletTransactions wallet, BookTables books, BlockTimes tim
                             movements, Optional.empty()))
                     .orElse(List.of());
         }
-        return row.get().height() == WalletTransactions.UNCONFIRMED ? List.of()
-                : TransactionEntries.of(txid, row.get().timeS() * 1000, movements, Optional.of(side(row.get())));
+        if (row.get().height() == WalletTransactions.UNCONFIRMED) {
+            return List.of();
+        }
+        long atMs = row.get().timeS() * 1000;
+        Optional<Long> importFeeSat = books.imports().feeSat(txid)
+                .filter(_ -> movements.isEmpty() && row.get().ourInputs().isEmpty());
+        return importFeeSat.isPresent()
+                ? TransactionEntries.ofImport(txid, atMs, row.get().amountSat() * 1000, importFeeSat.get() * 1000)
+                : TransactionEntries.of(txid, atMs, movements, Optional.of(side(row.get())));
     }
 
     private TransactionEntries.InWallet side(WalletTransactions.Row row) throws SQLException {

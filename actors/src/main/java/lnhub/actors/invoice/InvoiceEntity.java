@@ -87,7 +87,7 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
             BooleanSupplier awaitsReceipts, InvoiceRows rows, Residence residence, Consumer<InvoiceView> news,
             TimerScheduler<InvoiceCommand> timers,
             Backlog<InvoiceCommand, InvoiceEvent, InvoiceState> backlog) {
-        super(PersistenceId.of("invoice", paymentHash.toHex()));
+        super(PersistenceId.ofUniqueId(Invoices.persistenceId(paymentHash)));
         this.channels = channels;
         this.clock = clock;
         this.awaitsReceipts = awaitsReceipts;

@@ -155,4 +155,8 @@ public final class Invoices {
         String salt = Hashes.hmacSha256(namingKey.unsafeArray(), paymentHash.unsafeArray()).toHex();
         return sharding.entityRefFor(KEY, salt.substring(0, SALT_DIGITS) + paymentHash.toHex());
     }
+
+    public static String persistenceId(Bytes32 paymentHash) {
+        return "invoice|" + paymentHash.toHex();
+    }
 }

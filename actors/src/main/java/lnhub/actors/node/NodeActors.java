@@ -309,8 +309,9 @@ public final class NodeActors {
                         () -> !announcement.now().addresses().isEmpty(), outside.view()::height),
                 ownOffers, settings.clock(), system.executionContext())
                 .listening(Feed.shared(system, "replies-of-issuers", IssuerReply.class, codec));
+        // A move from lnd on regtest is a rehearsal, and must meet the limits that mainnet has.
         WalletShare share = new WalletShare(directory, settings.channels().claimReserveSat(),
-                settings.network() == InvoiceNetwork.REGTEST).among(open.size());
+                settings.network() == InvoiceNetwork.REGTEST && !keys.isFromLnd()).among(open.size());
         this.zeroFee = zeroFeeOpenings(share, open.size());
         this.watchtowers = new Watchtowers(new Watchtowers.Node(outside.database(), settings.chainHash(),
                 keys.secret("sessions with watchtowers"), signers, () -> outside.wallet().closingScript(), secrets,

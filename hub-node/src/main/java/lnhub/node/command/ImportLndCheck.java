@@ -43,7 +43,7 @@ final class ImportLndCheck implements Callable<Integer> {
             node = LndNode.read(database, folder.network());
         }
         PrintWriter out = spec.commandLine().getOut();
-        CheckReport report = new CheckReport(node);
+        CheckReport report = new CheckReport(node, folder.settings());
         if (json) {
             out.println(report.json());
         } else {

@@ -10,8 +10,10 @@ import lnhub.node.DataFolder;
 import lnhub.node.config.Networks;
 import lnhub.node.config.NodeConfig;
 import lnhub.node.lnd.Handover;
+import lnhub.node.lnd.ImportChain;
 import lnhub.node.lnd.VerifiedNode;
 import lnhub.node.lnd.records.CheckReport;
+import lnhub.node.lnd.records.LndChannel;
 import lnhub.node.lnd.records.LndNode;
 import lnhub.node.lnd.store.LndDatabase;
 import lnhub.node.lnd.store.LndFolder;
@@ -44,6 +46,14 @@ final class ImportLndRun implements Callable<Integer> {
     @Option(names = "--yes", description = "do not ask whether this is the folder that lnd used last")
     private boolean yes;
 
+    @Option(names = "--stopped-since", description = "lnd has not run anywhere since its last block, though that is"
+            + " more than six blocks old")
+    private boolean stoppedSince;
+
+    @Option(names = "--trust_import", description = "channels with HTLCs may force close at a deadline before their"
+            + " peers have confirmed their states. With an old copy of lnd's folder that loses their funds")
+    private boolean trusted;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         DataFolder.requireNoSigner(hub.folder());
@@ -55,19 +65,23 @@ final class ImportLndRun implements Callable<Integer> {
                 say("Node " + node.nodeId() + " is imported already; nothing was changed.");
                 return ExitCode.OK;
             }
-            new CheckReport(node).print(out());
+            new CheckReport(node, folder.settings()).print(out());
             if (!node.canMove()) {
                 return ExitCode.SOFTWARE;
             }
+            // Without a seed there are no settings yet.
+            Optional<ImportChain> early = DataFolder.hasSeed(hub.folder())
+                    ? Optional.of(chain(node, folder.network())) : Optional.empty();
             Optional<Terminal> terminal = Terminal.ofProcess();
-            confirm(terminal.or(Terminal::besideInput));
+            confirm(node, terminal.or(Terminal::besideInput));
             VerifiedNode verified = VerifiedNode.of(node, secret.read(terminal), Networks.of(folder.network()));
             say("The keys, both commitments and the peer's signature of every channel are verified.");
-            if (!DataFolder.hasSeed(hub.folder())) {
-                init(folder.network());
+            if (early.isEmpty()) {
+                init(node, folder.network());
             }
+            ImportChain chain = early.isPresent() ? early.get() : chain(node, folder.network());
             try (Handover handover = Handover.open(source, config(folder.network()), hub.raw())) {
-                handover.run(verified, hub.seed(), this::say);
+                handover.run(verified, chain, hub.seed(), this::say);
             }
             explainNext(node);
             return ExitCode.OK;
@@ -106,26 +120,41 @@ final class ImportLndRun implements Callable<Integer> {
         return config;
     }
 
-    private void confirm(Optional<Terminal> person) throws IOException {
+    private ImportChain chain(LndNode node, String network) throws IOException, InterruptedException {
+        return ImportChain.check(node, Networks.of(network).chainConfig(config(network).chain()), stoppedSince);
+    }
+
+    private void confirm(LndNode node, Optional<Terminal> person) throws IOException {
         say("");
-        say("Invoices, payments, the forwarding history and macaroons stay behind: open invoices cannot be paid any");
-        say("more. This must be the folder that lnd itself used last. An older copy can lose all channels' funds.");
-        if (yes) {
-            return;
+        say("Payments, ended invoices and macaroons stay behind.");
+        say("This must be the folder that lnd itself used last. An older copy can lose all channels' funds.");
+        if (!yes) {
+            ask(person, "Is the time above when lnd last ran, on any machine?",
+                    "whether this is the folder that lnd used last: if it is, add --yes");
         }
-        String answer = person.orElseThrow(() -> new IOException("there is no terminal to ask whether this is the"
-                + " folder that lnd used last: if it is, add --yes")).askWithEcho(
-                "Is the time above when lnd last ran, on any machine? Type yes to go on: ").orElse("");
+        long withHtlcs = node.channels().stream().filter(LndChannel::needsTrust).count();
+        if (withHtlcs > 0 && !trusted) {
+            say(withHtlcs + " channels have HTLCs. They must be able to force close at a deadline, also if their");
+            say("peers stay away and never confirm the imported state.");
+            ask(person, "May they publish the commitments in this folder?",
+                    "whether channels with HTLCs may force close: if they may, add --trust_import");
+        }
+    }
+
+    private static void ask(Optional<Terminal> person, String question, String without) throws IOException {
+        String answer = person.orElseThrow(() -> new IOException("there is no terminal to ask " + without))
+                .askWithEcho(question + " Type yes to go on: ").orElse("");
         if (!answer.strip().toLowerCase(Locale.ROOT).matches("y|yes")) {
             throw new IOException("the import was cancelled; nothing was changed");
         }
     }
 
-    private void init(String network) throws IOException {
+    private void init(LndNode node, String network) throws IOException {
         say("");
         say(hub.folder()
                 + " has no seed yet, so \"hub init\" runs first. Its words are for the new wallet and channels.");
-        CommandLine init = new CommandLine(new InitCommand()).setOut(out()).setErr(spec.commandLine().getErr())
+        CommandLine init = new CommandLine(new InitCommand().forImportOf(node.nodeId())).setOut(out())
+                .setErr(spec.commandLine().getErr())
                 .setExecutionExceptionHandler(spec.commandLine().getExecutionExceptionHandler());
         if (init.execute(hub.forInit(network)) != ExitCode.OK) {
             throw new IOException("nothing was imported");
@@ -135,7 +164,9 @@ final class ImportLndRun implements Callable<Integer> {
 
     private void explainNext(LndNode node) {
         say("");
-        say("Node " + node.nodeId() + " is imported with " + node.channels().size() + " channels.");
+        say("Node " + node.nodeId() + " is imported with " + node.channels().size() + " channels"
+                + (node.closing().isEmpty() ? "." : " and " + node.closing().size() + " force closes."));
+        node.dueHeight().ifPresent(due -> say("HTLCs are in flight: the hub must run by block " + due + "."));
         say("Keep lnd's words beside the hub's: a restore needs both.");
         if (hub.config().cluster().enabled()) {
             say("Copy " + hub.folder().resolve(LndKeyFile.NAME) + " into the data folder of every other process.");

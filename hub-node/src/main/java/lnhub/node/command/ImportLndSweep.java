@@ -15,6 +15,7 @@ import lnhub.node.config.NodeConfig;
 import lnhub.node.lnd.sweep.HubWallet;
 import lnhub.node.lnd.sweep.WalletSweep;
 import lnhub.node.seed.LndKeyFile;
+import lnhub.node.seed.Terminal;
 import lnhub.ops.command.NodeClient;
 import lnhub.ops.command.NodeOptions;
 import picocli.CommandLine.Command;
@@ -27,7 +28,8 @@ import picocli.CommandLine.Spec;
 
 /** Runs beside the hub, and takes no lock. UTXOs that are left are no failure. */
 @Command(name = "sweep", description = "Send the confirmed UTXOs of lnd's wallet to the wallet of the running hub. It"
-        + " can be repeated at any time. If it confirms too slowly, use \"hub wallet bumpfee\".")
+        + " can be repeated at any time. At a higher feerate it replaces a sweep that has not confirmed."
+        + " With a signer it asks for lnd's words.")
 final class ImportLndSweep implements Callable<Integer> {
     /** lnd's own default when it recovers a wallet. */
     private static final int LOOKAHEAD = 2_500;
@@ -43,6 +45,9 @@ final class ImportLndSweep implements Callable<Integer> {
 
     @Mixin
     private NodeFolderOptions node;
+
+    @Mixin
+    private LndSecretOptions secret;
 
     @Option(names = "--sat_per_vbyte", paramLabel = "RATE", description = "the feerate (default: by --conf_target)")
     private Optional<Integer> satPerVbyte;
@@ -71,9 +76,7 @@ final class ImportLndSweep implements Callable<Integer> {
         addresses.ifPresent(count -> requireUpTo("--addresses", count, MAX_ADDRESSES));
         NodeConfig config = node.config();
         Networks network = Networks.of(config.network());
-        LndKeyFile lnd = LndKeyFile.read(node.folder(), node.seed()).orElseThrow(() -> new IOException(
-                node.folder().resolve(LndKeyFile.NAME) + " does not exist: \"hub import-lnd run\" writes it, or"
-                        + " \"hub import-lnd key\" for a node that was imported before"));
+        LndKeyFile lnd = config.signer().isPresent() ? new LndKeyFile(secret.read(Terminal.ofProcess()), 0) : stored();
         int count = addresses.orElse(lnd.usedAddresses() == 0 ? ADDRESSES_IF_UNKNOWN : lnd.usedAddresses() + LOOKAHEAD);
         try (NodeClient client = NodeOptions.connect(node.folder(), config.network(), spec);
                 BitcoindRpc bitcoind = new BitcoindRpc(network.chainConfig(config.chain()))) {
@@ -95,6 +98,12 @@ final class ImportLndSweep implements Callable<Integer> {
         }
     }
 
+    private LndKeyFile stored() throws IOException {
+        return LndKeyFile.read(node.folder(), node.seed()).orElseThrow(() -> new IOException(
+                node.folder().resolve(LndKeyFile.NAME) + " does not exist: \"hub import-lnd run\" writes it, or"
+                        + " \"hub import-lnd key\" for a node that was imported before"));
+    }
+
     private void requireUpTo(String option, int value, int most) {
         if (value < 1 || value > most) {
             throw new ParameterException(spec.commandLine(), option + " must be 1 to " + most + ", got " + value);
@@ -111,6 +120,7 @@ final class ImportLndSweep implements Callable<Integer> {
                     .put("num_outputs", sent.outputs());
             sent.inputs().forEach(transaction.putArray("inputs")::add);
         }
+        result.replaced().forEach(all.putArray("replaced")::add);
         ArrayNode left = all.putArray("left");
         result.left().forEach(utxo -> left.addObject().put("outpoint", utxo.outpoint())
                 .put("amount_sat", utxo.amountSat()).put("reason", utxo.reason().name().toLowerCase(Locale.ROOT)));
@@ -123,6 +133,12 @@ final class ImportLndSweep implements Callable<Integer> {
                     sent.txid().map(txid -> txid + " sends").orElse("A sweep would send"), sent.amountSat(),
                     sent.feeSat(), sent.inputs().size(), sent.outputs());
         }
+        int outputs = result.sent().stream().mapToInt(WalletSweep.Sent::outputs).sum();
+        if (outputs > result.sent().size()) {
+            out.println("It makes " + outputs + " outputs: the hub keeps its reserve in several UTXOs, for force closes"
+                    + " at the same time.");
+        }
+        result.replaced().forEach(txid -> out.println("It replaces " + txid + "."));
         for (WalletSweep.Left utxo : result.left()) {
             out.printf(Locale.ROOT, "%s with %,d sat is left: %s%n", utxo.outpoint(), utxo.amountSat(),
                     switch (utxo.reason()) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import lnhub.node.ImportedIdentity;
 import lnhub.node.init.FirstSettings;
 import lnhub.node.init.NewFolders;
 import lnhub.node.init.ProcessAddress;
@@ -19,7 +20,7 @@ import lnhub.node.seed.Terminal;
 import lnhub.node.seed.TypedSeed;
 import lnhub.ops.command.TypedPeriod;
 import lnhub.protocol.crypto.NodeSeed;
-import lnhub.protocol.signer.LocalNodeSigner;
+import lnhub.protocol.crypto.PublicKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -70,6 +71,16 @@ sealed class InitCommand implements Callable<Integer> permits SignerInit {
             + " between them, or a number of processes on this machine (default: 3)")
     private Optional<String> cluster;
 
+    @Option(names = "--from-lnd", description = "the node moves in from lnd, or has done so, and keeps lnd's id")
+    private boolean fromLnd;
+
+    private Optional<PublicKey> lndId = Optional.empty();
+
+    InitCommand forImportOf(PublicKey nodeId) {
+        lndId = Optional.of(nodeId);
+        return this;
+    }
+
     @Override
     public Integer call() throws IOException, GeneralSecurityException {
         NewFolders folders = folders();
@@ -88,13 +99,18 @@ sealed class InitCommand implements Callable<Integer> permits SignerInit {
                         person);
         Optional<String> secret = passphrase.toEncrypt();
         NodeSeed seed = plain.open(passphrase);
+        Optional<PublicKey> imported = lndId.isPresent() || !restore ? lndId
+                : ImportedIdentity.idIn(folders.folders().getFirst(), seed, network.orElse(DEFAULT_NETWORK));
         List<Path> kept = folders.write(secret.isPresent() ? plain.encrypted(secret.get(), random) : plain, seed);
 
         PrintWriter out = spec.commandLine().getOut();
-        out.println("Node " + new LocalNodeSigner(seed.nodeKey()).nodeId());
+        out.println(imported.map(id -> "Node " + id + ", which is lnd's id").orElseGet(() -> fromLnd
+                ? "The node has lnd's id, which \"hub import-lnd\" shows." : "Node " + seed.nodeKey().publicKey()));
         out.println();
         if (restore) {
             explainRestore(out, plain);
+            out.println(imported.isPresent() || fromLnd ? "It needs lnd's root key too: see \"hub import-lnd key\"."
+                    : "A node that has moved in from lnd has another id, and needs \"hub import-lnd key\" too.");
             folders.signer().ifPresent(_ -> out.println("This signer knows neither the node's channels nor how far its"
                     + " wallet is used. If the node has had funds, use \"hub init --restore\", and then"
                     + " \"hub signer adopt\"."));

@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import lnhub.actors.channel.ChannelEntity;
+import lnhub.actors.invoice.InvoiceEvent;
+import lnhub.actors.invoice.Invoices;
+import lnhub.actors.invoice.StoredInvoice;
 import lnhub.actors.node.NodeRegistry;
 import lnhub.actors.peer.PeerEntity;
 import lnhub.actors.peer.PeerEvent;
@@ -31,18 +34,20 @@ import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.routing.forward.RelayPolicy;
 
-/** Writes imported channels into the hub's journal and tables, as their entities would have. */
+/** Writes imported channels and invoices into the hub's journal and tables, as their entities would have. */
 final class ChannelWriter {
     private static final int STATES_PER_REPORT = 250_000;
 
     private final KryoCodec codec = new KryoCodec(NodeRegistry.create());
     private final LndDatabase source;
+    private final ImportChain chain;
     private final LndImportTable.Writer tables;
     /** How many events each peer has. */
     private final Map<PublicKey, Long> peerEvents = new HashMap<>();
 
-    ChannelWriter(LndDatabase source, LndImportTable.Writer tables) {
+    ChannelWriter(LndDatabase source, ImportChain chain, LndImportTable.Writer tables) {
         this.source = source;
+        this.chain = chain;
         this.tables = tables;
     }
 
@@ -51,8 +56,14 @@ final class ChannelWriter {
         LndChannel lnd = channel.lnd();
         ChannelRef ref = channel.ref();
         Commitments commitments = channel.commitments(closeScript);
-        Event.Recorded first = new Event.Recorded(List.of(
-                new Event.Imported(commitments, lnd.remoteAlias(), writeRevokedHtlcs(channel, progress))));
+        Optional<Event.FundingSpent> spent = chain.spent(channel);
+        List<Event> recorded = new ArrayList<>(List.of(new Event.Imported(commitments, lnd.remoteAlias(),
+                spent.isPresent() ? 0 : writeRevokedHtlcs(channel, progress))));
+        if (lnd.needsTrust()) {
+            recorded.add(new Event.ImportTrusted());
+        }
+        spent.ifPresent(recorded::add);
+        Event.Recorded first = new Event.Recorded(List.copyOf(recorded));
         List<JournalWriter.Row> events = new ArrayList<>();
         events.add(new JournalWriter.Row(ChannelEntity.persistenceId(ref), 1, first));
         if (!peerEvents.containsKey(lnd.peer()) && !lnd.peerAddresses().isEmpty()) {
@@ -62,15 +73,21 @@ final class ChannelWriter {
         tables.events(codec, events);
         // A start wakes the channels that are listed.
         tables.listing(new ChannelDirectory.Listing(ref.toHex(), 1, commitments.params().channelId(), lnd.peer(),
-                Optional.of(lnd.shortChannelId()), lnd.capacitySat(), ChannelState.NEW.apply(first).name(), false));
-        tables.balance(ref, commitments.localMsat(), System.currentTimeMillis());
-        Optional<BoundedPolicy> policy = BoundedPolicy.of(lnd);
+                commitments.funding().shortChannelId(), lnd.capacitySat(), ChannelState.NEW.apply(first).name(),
+                false));
+        Optional<BoundedPolicy> policy = BoundedPolicy.of(lnd).filter(_ -> spent.isEmpty());
         if (policy.isPresent()) {
             // lnd's default is the capacity, which a splice may raise.
             RelayPolicy kept = policy.get().policy();
             tables.policy(unpinned(ref, kept.htlcMaximumMsat() < lnd.capacitySat() * 1000 ? kept
                     : kept.between(kept.htlcMinimumMsat(), Long.MAX_VALUE)));
         }
+    }
+
+    /** A start lists them in the ledger. */
+    void write(List<StoredInvoice> invoices) throws SQLException {
+        tables.invoices(codec, invoices.stream().map(invoice -> new JournalWriter.Row(
+                Invoices.persistenceId(invoice.paymentHash()), 1, new InvoiceEvent.InvoiceAdded(invoice))).toList());
     }
 
     /** @return how many there are */

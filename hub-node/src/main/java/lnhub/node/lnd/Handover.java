@@ -101,27 +101,30 @@ public final class Handover implements AutoCloseable {
      * @param seed the hub's
      * @param progress told a line now and then
      */
-    public void run(VerifiedNode node, NodeSeed seed, Consumer<String> progress) throws IOException, SQLException {
+    public void run(VerifiedNode node, ImportChain chain, NodeSeed seed, Consumer<String> progress)
+            throws IOException, SQLException {
         String id = begin(node, seed);
-        new LndKeyFile(node.root(), node.lnd().usedAddresses()).write(folder, seed);
+        new LndKeyFile(node.root(), node.lnd().wallet().usedAddresses()).write(folder, seed);
         lnd.disable(id);
         progress.accept("lnd's database is disabled");
         List<ImportedChannel> channels = node.channels();
         List<Bytes> closeScripts =
                 SeedWallet.closingScripts(WalletAccounts.of(seed, node.network().isMainnet()), channels.size());
         boolean written = imports.complete(id, writer -> {
-            for (Map.Entry<Integer, Integer> next : node.lnd().nextKeyIndexes().entrySet()) {
+            for (Map.Entry<Integer, Integer> next : node.lnd().wallet().nextKeyIndexes().entrySet()) {
                 writer.nextKeyIndex(next.getKey(), next.getValue());
             }
-            ChannelWriter each = new ChannelWriter(lnd, writer);
+            ChannelWriter each = new ChannelWriter(lnd, chain, writer);
             for (int i = 0; i < channels.size(); i++) {
                 ImportedChannel channel = channels.get(i);
                 String which = "channel " + (i + 1) + " of " + channels.size() + ", " + channel.lnd().channelPoint();
-                long states = channel.lnd().remoteCommit().height();
+                long states = channel.lnd().close().isPresent() ? 0 : channel.lnd().remoteCommit().height();
                 each.write(channel, closeScripts.get(i),
                         done -> progress.accept(which + ": " + done + " of " + states + " revoked states"));
                 progress.accept(which + ": written with " + states + " revoked states");
             }
+            each.write(node.lnd().invoices().invoices());
+            new HistoryWriter(node.lnd(), channels, writer).write(lnd, chain, progress);
         });
         if (!written) {
             throw new IOException("another import has used the hub's database meanwhile; no channel was written");

@@ -1,40 +1,75 @@
 package lnhub.node.lnd;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import lnhub.node.lnd.records.LndChannel;
+import lnhub.node.lnd.records.LndChannel.ClosedBy;
+import lnhub.node.lnd.records.LndHtlc;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
-import lnhub.protocol.channel.commitment.HtlcTable;
 import lnhub.protocol.channel.commitment.SideParams;
+import lnhub.protocol.claims.FundingSpend;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.Basepoints;
 import lnhub.protocol.transactions.CommitmentFormat;
+import lnhub.protocol.transactions.DerSignature;
 import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 
 /**
- * A movable channel of lnd in the hub's terms. {@link VerifiedNode} checks the result against what lnd has stored.
- *
- * @param signature the peer's, of our commitment
+ * A movable channel of lnd in the hub's terms. {@link VerifiedNode} checks the result against what lnd has stored. Of
+ * a closed one, only the commitment that has confirmed is rebuilt: the others can never be used.
  */
-record ImportedChannel(LndChannel lnd, ChannelRef ref, PublicKey nodeId, Signature signature) {
+record ImportedChannel(LndChannel lnd, ChannelRef ref, PublicKey nodeId, ImportedHtlcs htlcs) {
 
-    /** @param closeScript of the hub's wallet */
+    /**
+     * @param closeScript of the hub's wallet
+     * @throws IllegalArgumentException if a signature or an onion cannot be read
+     */
     Commitments commitments(Bytes closeScript) {
-        LndChannel.Commit ours = lnd.localCommit();
-        // lnd takes the fee and the anchors off the funder's balance.
-        long capacityMsat = lnd.capacitySat() * 1000;
-        long localMsat = lnd.initiator() ? capacityMsat - ours.remoteBalanceMsat() : ours.localBalanceMsat();
+        LndChannel.Commit commit = hasOurs() ? lnd.localCommit() : lnd.remoteCommit();
+        boolean next = isClosedBy(ClosedBy.PEERS_NEXT);
+        long localMsat = localMsat(commit) + (next ? htlcs.settledMsat(lnd) : 0);
+        // The funder's new feerate reaches the other side's commitment first.
+        long feePerKw = (next && !lnd.initiator() ? lnd.localCommit() : commit).feePerKw();
         Commitments.Remote remote = new Commitments.Remote(lnd.remoteCommit().height(), lnd.remoteCurrentPoint(),
-                lnd.remoteNextPoint().orElseThrow(), false);
-        return new Commitments(params(closeScript), List.of(funding()), ours.height(), remote, localMsat,
-                capacityMsat - localMsat, Math.toIntExact(ours.feePerKw()), List.of(), HtlcTable.empty(),
-                HtlcTable.empty(), ours.localHtlcIndex(), ours.remoteHtlcIndex(), lnd.remoteSecrets(), List.of(),
-                !lnd.lastWasRevoke(), lnd.sentMsat(), lnd.receivedMsat());
+                lnd.remoteNextPoint().orElse(lnd.remoteCurrentPoint()), next);
+        return new Commitments(params(closeScript), List.of(funding()), lnd.localCommit().height(), remote, localMsat,
+                lnd.capacitySat() * 1000 - localMsat, Math.toIntExact(feePerKw), List.of(), htlcs.offered(lnd),
+                htlcs.received(lnd), nextId(commit.localHtlcIndex(), false), nextId(commit.remoteHtlcIndex(), true),
+                lnd.remoteSecrets(), List.of(), !lnd.lastWasRevoke(), lnd.sentMsat(), lnd.receivedMsat());
+    }
+
+    /** Whether our own commitment is still of use. */
+    boolean hasOurs() {
+        return lnd.close().isEmpty() || isClosedBy(ClosedBy.OURS);
+    }
+
+    private boolean isClosedBy(ClosedBy commitment) {
+        return lnd.close().filter(close -> close.by() == commitment).isPresent();
+    }
+
+    /** What the close of a closed one is. */
+    FundingSpend spend() {
+        return hasOurs() ? new FundingSpend.Ours(lnd.localCommit().height(), FundingSpend.Age.CURRENT)
+                : new FundingSpend.Peers(lnd.remoteCommit().height() + (isClosedBy(ClosedBy.PEERS_NEXT) ? 1 : 0));
+    }
+
+    /** lnd takes each HTLC off the balance of the side that offers it, and the fee and the anchors off the funder's. */
+    private long localMsat(LndChannel.Commit commit) {
+        long ofFundeeMsat = commit.htlcs().stream().filter(htlc -> htlc.incoming() == lnd.initiator())
+                .mapToLong(LndHtlc::amountMsat).sum();
+        return lnd.initiator() ? lnd.capacitySat() * 1000 - commit.remoteBalanceMsat() - ofFundeeMsat
+                : commit.localBalanceMsat() + ofFundeeMsat;
+    }
+
+    private long nextId(long stored, boolean incoming) {
+        return lnd.htlcs().stream().filter(htlc -> htlc.incoming() == incoming).mapToLong(htlc -> htlc.id() + 1)
+                .reduce(stored, Math::max);
     }
 
     /** lnd does not store whether option_shutdown_anysegwit was negotiated; the peer's init says it again. */
@@ -58,8 +93,16 @@ record ImportedChannel(LndChannel lnd, ChannelRef ref, PublicKey nodeId, Signatu
     private Funding funding() {
         FundingOutput output = new FundingOutput(lnd.funding(), lnd.capacitySat(), lnd.local().multiSig().publicKey(),
                 lnd.remote().multiSig().publicKey());
-        return new Funding(output, Optional.empty(), Optional.of(lnd.shortChannelId()), signature, List.of(),
-                lnd.remoteAnnouncement()
+        List<Signature> ofHtlcs = !hasOurs() ? List.of() : lnd.htlcs().stream().filter(htlc -> htlc.outputIndex() >= 0)
+                .sorted(Comparator.comparingInt(LndHtlc::outputIndex))
+                .map(htlc -> signature(htlc.signatureWithSighash())).toList();
+        return new Funding(output, Optional.empty(), Optional.of(lnd.shortChannelId()).filter(id -> id.value() != 0),
+                signature(lnd.localCommit().signature()), ofHtlcs, lnd.remoteAnnouncement()
                         .map(half -> new Funding.Announcement(half.nodeSignature(), half.bitcoinSignature())));
+    }
+
+    private static Signature signature(Bytes der) {
+        return DerSignature.decode(der).orElseThrow(() ->
+                new IllegalArgumentException("the peer's signature cannot be read"));
     }
 }

@@ -2,9 +2,11 @@ package lnhub.node.lnd;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.function.Consumer;
+import lnhub.actors.channel.OnionKey;
 import lnhub.node.config.Networks;
 import lnhub.node.lnd.records.LndChannel;
 import lnhub.node.lnd.records.LndNode;
@@ -13,14 +15,12 @@ import lnhub.protocol.channel.commitment.View;
 import lnhub.protocol.channel.opening.Announcing;
 import lnhub.protocol.crypto.LndRootKey;
 import lnhub.protocol.crypto.PublicKey;
-import lnhub.protocol.crypto.Secp256k1;
-import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.signer.ChannelPublicKeys;
 import lnhub.protocol.signer.CommitmentTransactions;
 import lnhub.protocol.signer.LocalChannelSigner;
-import lnhub.protocol.transactions.Commitment;
-import lnhub.protocol.transactions.DerSignature;
+import lnhub.protocol.signer.LocalNodeSigner;
 import lnhub.protocol.transactions.LndKeyPath;
+import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.ChannelRef;
 
@@ -50,27 +50,35 @@ public final class VerifiedNode {
                     + lnd.nodeId() + "; nothing was changed");
         }
         VerifiedNode node = new VerifiedNode(lnd, root, network);
-        Set<ChannelRef> refs = new HashSet<>();
-        for (LndChannel channel : lnd.channels()) {
-            try {
-                ImportedChannel imported = node.verify(channel);
-                require(refs.add(imported.ref()), "another channel has the same keys");
-                node.channels.add(imported);
-            } catch (IllegalArgumentException | ArithmeticException mismatch) {
-                throw new IOException("channel " + channel.channelPoint() + " cannot be imported: "
-                        + mismatch.getMessage() + ". Nothing was changed. lnd's database may be damaged; close this"
-                        + " channel with lnd", mismatch);
-            }
-        }
+        Map<OutPoint, ChannelRef> refs = new HashMap<>();
+        forEach(lnd, channel -> {
+            ChannelRef ref = node.paths.find(channel).orElseThrow(() -> new IllegalArgumentException(
+                    "its shachain root does not follow from the root key")).ref(channel.peer());
+            require(!refs.containsValue(ref), "another channel has the same keys");
+            refs.put(channel.funding(), ref);
+        });
+        ImportedHtlcs htlcs = new ImportedHtlcs(lnd.htlcs(), refs,
+                new OnionKey(new LocalNodeSigner(root.nodeKey(network.isMainnet()))));
+        forEach(lnd, channel -> node.channels.add(
+                node.verify(new ImportedChannel(channel, refs.get(channel.funding()), nodeId, htlcs))));
         return node;
     }
 
-    private ImportedChannel verify(LndChannel channel) {
-        LndKeyPath path = paths.find(channel).orElseThrow(() ->
-                new IllegalArgumentException("its shachain root does not follow from the root key"));
-        Signature signature = DerSignature.decode(channel.localCommit().signature()).orElseThrow(() ->
-                new IllegalArgumentException("the peer's signature cannot be read"));
-        ImportedChannel imported = new ImportedChannel(channel, path.ref(channel.peer()), lnd.nodeId(), signature);
+    private static void forEach(LndNode lnd, Consumer<LndChannel> step) throws IOException {
+        for (LndChannel channel : lnd.all()) {
+            try {
+                step.accept(channel);
+            } catch (IllegalArgumentException | ArithmeticException mismatch) {
+                throw new IOException("channel " + channel.channelPoint() + " cannot be imported: "
+                        + mismatch.getMessage() + ". Nothing was changed. " + (channel.close().isPresent()
+                                ? "Run lnd until it has swept this channel"
+                                : "lnd's database may be damaged; close this channel with lnd"), mismatch);
+            }
+        }
+    }
+
+    private ImportedChannel verify(ImportedChannel imported) {
+        LndChannel channel = imported.lnd();
         // From the ref, as a running node has it.
         ChannelPublicKeys signer = new LocalChannelSigner(
                 LndKeyPath.of(imported.ref()).orElseThrow().keys(root, network.isMainnet()));
@@ -79,21 +87,34 @@ public final class VerifiedNode {
                 && signer.basepoints().equals(commitments.params().local().basepoints()),
                 "its keys do not follow from the root key");
 
-        Commitment ours = CommitmentTransactions.local(commitments, signer, commitments.localNumber(), View.LOCAL);
-        require(ours.unsignedTransaction().equals(channel.localCommit().transaction()),
-                "our commitment, rebuilt, is not the one that lnd has");
-        require(Secp256k1.verify(ours.sighash(), signature, commitments.funding().remoteKey()),
-                "the peer's signature of our commitment is invalid");
+        if (imported.hasOurs()) {
+            verifyOurs(channel, commitments, signer);
+        }
         Commitments.Remote remote = commitments.remote();
-        require(CommitmentTransactions.remote(commitments, remote.point(), remote.number(), View.REMOTE)
-                .unsignedTransaction().equals(channel.remoteCommit().transaction()),
-                "the peer's commitment, rebuilt, is not the one that lnd has");
+        if (remote.awaitingRevocation()) {
+            require(CommitmentTransactions.remote(commitments, remote.nextPoint(), remote.number() + 1,
+                    View.REMOTE_SIGNED).txid().equals(channel.close().orElseThrow().txid()),
+                    "the peer's commitment, rebuilt, is not the one that has confirmed");
+        } else if (channel.close().isEmpty() || !imported.hasOurs()) {
+            require(CommitmentTransactions.remote(commitments, remote.point(), remote.number(), View.REMOTE)
+                    .unsignedTransaction().equals(channel.remoteCommit().transaction()),
+                    "the peer's commitment, rebuilt, is not the one that lnd has");
+        }
         require(commitments.secrets().count() == remote.number(), "lnd has " + commitments.secrets().count()
                 + " of the peer's " + remote.number() + " per-commitment secrets");
         require(commitments.funding().remoteAnnouncement()
                 .map(half -> Announcing.isSignedByPeer(commitments, network.chainHash(), half)).orElse(true),
                 "the peer's signatures of its announcement are invalid");
         return imported;
+    }
+
+    private static void verifyOurs(LndChannel channel, Commitments commitments, ChannelPublicKeys keys) {
+        require(CommitmentTransactions.local(commitments, keys, commitments.localNumber(), View.LOCAL)
+                .unsignedTransaction().equals(channel.localCommit().transaction()),
+                "our commitment, rebuilt, is not the one that lnd has");
+        CommitmentTransactions.faultIn(CommitmentTransactions.currentLocal(commitments), keys).ifPresent(fault -> {
+            throw new IllegalArgumentException("the peer's signature of our commitment is invalid (" + fault + ")");
+        });
     }
 
     private static void require(boolean holds, String otherwise) {

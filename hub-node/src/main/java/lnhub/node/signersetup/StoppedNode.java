@@ -27,6 +27,7 @@ import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Closed;
 import lnhub.protocol.channel.Event;
 import lnhub.protocol.channel.Live;
+import lnhub.protocol.channel.OnChain;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.signer.NodeKeys;
@@ -123,7 +124,7 @@ final class StoppedNode implements AutoCloseable {
         if (!channel.isLost() && inOlderDatabase && channel.maySignLater()) {
             return Optional.of("its state is from an older database");
         }
-        if (!channel.isLost() && channel.funded().untrustedImport()) {
+        if (!channel.isLost() && !(channel instanceof OnChain) && channel.funded().untrustedImport()) {
             return Optional.of("its peer has not confirmed the state that was imported from lnd");
         }
         return Rules.obstacle(channel);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -47,7 +48,7 @@ class ImportLndCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"AT_REST, 0, 7", "SQLITE, 0, 4", "OBSTACLES, 1, 3"})
+    @CsvSource({"AT_REST, 0, 7", "SQLITE, 0, 4", "OBSTACLES, 1, 4"})
     void jsonHasTheValuesOfListchannels(LndFixture fixture, int exitCode, int movable) throws IOException {
         fixture.unpack(folder);
         assertThat(check("--json")).isEqualTo(exitCode);
@@ -68,6 +69,7 @@ class ImportLndCheckTest {
                 "lnd last ran at block " + info.get("block_height"),
                 LndFixture.AT_REST.channelPoint("unused") + " is movable", "CLTV delta changes from 24 to 34",
                 "inbound base fee changes from 300 to 0", "inbound fee rate changes from 40 to 0",
+                "without anchors it carries only 500,000 sat at a time",
                 String.format(Locale.ROOT, "reserve of %,d sat",
                         SweepPromise.reserveSat(SweepPromise.FEERATE_PER_KW, 5, 483)), "7 of 7. The node can move.");
     }
@@ -77,8 +79,16 @@ class ImportLndCheckTest {
         LndFixture.OBSTACLES.unpack(folder);
         assertThat(check()).isOne();
         assertThat(out.toString()).contains("When lnd last ran is unknown",
-                LndFixture.OBSTACLES.channelPoint("htlcs") + " cannot move", "what to do: run lnd with --rejecthtlc",
-                LndFixture.OBSTACLES.channelPoint("unswept") + " are not all swept", "3 of 9. The node cannot move");
+                LndFixture.OBSTACLES.channelPoint("taproot") + " cannot move", "type simple_taproot", "may take: ",
+                "what to do: close the channel in lnd", "5 of 10. The node cannot move");
+    }
+
+    @Test
+    void theTextHasWhatIsUnderWayAndTheSettingsThatStayBehind() throws IOException {
+        Files.writeString(LndFixture.BUSY.unpack(folder).resolve("lnd.conf"), "alias=a\ntor.password=secret\n");
+        assertThat(check()).isZero();
+        assertThat(out.toString()).contains("force closed by lnd", "force closed by the peer", "2 HTLCs of 240,000 sat",
+                "lnd's wallet has ", "no equivalent: tor.password", "must run by block").doesNotContain("secret");
     }
 
     @ParameterizedTest

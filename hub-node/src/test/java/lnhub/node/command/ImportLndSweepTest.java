@@ -20,7 +20,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import lnhub.node.bitcoind.BitcoindRpc;
@@ -29,6 +32,9 @@ import lnhub.node.bitcoind.TestMoney;
 import lnhub.node.seed.LndKeyFile;
 import lnhub.node.seed.SeedFile;
 import lnhub.node.wallet.Addresses;
+import lnhub.ops.hubrpc.BooksGrpc;
+import lnhub.ops.hubrpc.MarkImportRequest;
+import lnhub.ops.hubrpc.MarkImportResponse;
 import lnhub.ops.lnrpc.GetInfoRequest;
 import lnhub.ops.lnrpc.GetInfoResponse;
 import lnhub.ops.lnrpc.LightningGrpc;
@@ -36,6 +42,7 @@ import lnhub.ops.lnrpc.ListUnspentRequest;
 import lnhub.ops.lnrpc.ListUnspentResponse;
 import lnhub.ops.lnrpc.NewAddressRequest;
 import lnhub.ops.lnrpc.NewAddressResponse;
+import lnhub.ops.lnrpc.Utxo;
 import lnhub.ops.lnrpc.WalletBalanceRequest;
 import lnhub.ops.lnrpc.WalletBalanceResponse;
 import lnhub.ops.walletrpc.EstimateFeeRequest;
@@ -74,6 +81,8 @@ class ImportLndSweepTest {
     private final StringWriter err = new StringWriter();
     private volatile String nodeId = ROOT.nodeKey(false).publicKey().toHex();
     private volatile long reserveSat;
+    private final Map<String, Long> importFees = new ConcurrentHashMap<>();
+    private final List<Utxo> utxos = new CopyOnWriteArrayList<>();
     private RealBitcoind bitcoind;
     private BitcoindRpc rpc;
     private Server hub;
@@ -91,13 +100,21 @@ class ImportLndSweepTest {
 
         @Override
         public void listUnspent(ListUnspentRequest request, StreamObserver<ListUnspentResponse> caller) {
-            answer(caller, ListUnspentResponse.getDefaultInstance());
+            answer(caller, ListUnspentResponse.newBuilder().addAllUtxos(utxos).build());
         }
 
         @Override
         public void newAddress(NewAddressRequest request, StreamObserver<NewAddressResponse> caller) {
             addressesTaken.incrementAndGet();
             answer(caller, NewAddressResponse.newBuilder().setAddress(TestMoney.ADDRESS).build());
+        }
+    }
+
+    private final class Books extends BooksGrpc.BooksImplBase {
+        @Override
+        public void markImport(MarkImportRequest request, StreamObserver<MarkImportResponse> caller) {
+            importFees.put(request.getTxid(), request.getFeeSat());
+            answer(caller, MarkImportResponse.getDefaultInstance());
         }
     }
 
@@ -117,7 +134,7 @@ class ImportLndSweepTest {
         bitcoind = RealBitcoind.start(options);
         rpc = new BitcoindRpc(bitcoind.config());
         hub = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0)).addService(new Lightning())
-                .addService(new WalletKit()).build().start();
+                .addService(new WalletKit()).addService(new Books()).build().start();
         Files.writeString(folder.resolve("node.json"), "{\"rpc\": \"127.0.0.1:" + hub.getPort() + "\"}");
         Files.writeString(folder.resolve("node.conf"),
                 "hub { data-folder = \"%s\", chain { rpc-url = \"%s\", cookie-file = \"%s\" } }"
@@ -179,6 +196,7 @@ class ImportLndSweepTest {
         long feeSat = inputsSat - amounts.stream().mapToLong(Long::longValue).sum();
         assertThat(tx.txOut).allMatch(output -> output.publicKeyScript.toHex().equals(TestMoney.SCRIPT.toHex()));
         assertThat(sent.path("fee_sat").asLong()).isEqualTo(feeSat);
+        assertThat(importFees).containsEntry(sent.path("txid").asText(), feeSat);
         assertThat(sent.path("amount_sat").asLong()).isEqualTo(inputsSat - feeSat);
         assertThat((double) feeSat / Math.ceilDiv(tx.weight(), 4)).isBetween(1.0 * satPerVbyte, 1.04 * satPerVbyte);
         return amounts;
@@ -208,6 +226,26 @@ class ImportLndSweepTest {
 
         mine(1);
         assertThat(paid(sweep("--addresses 2511 --sat_per_vbyte 7").at("/transactions/0"), 70_000, 7)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 3, true", "true, 2, false", "false, 3, false"})
+    void aHigherFeerateReplacesOnlyWhatPaysTheHubAlone(boolean paysHub, int satPerVbyte, boolean replaces)
+            throws Exception {
+        start();
+        confirm(List.of(pay(P2WPKH, 0, 100_000)));
+        String first = sweep("--addresses 1 --sat_per_vbyte 2").at("/transactions/0/txid").asText();
+        if (paysHub) {
+            Utxo.Builder utxo = Utxo.newBuilder().setAmountSat(99_000);
+            utxo.getOutpointBuilder().setTxidStr(first);
+            utxos.add(utxo.build());
+        }
+
+        JsonNode second = sweep("--addresses 1 --sat_per_vbyte " + satPerVbyte);
+
+        assertThat(second.at("/replaced/0").asText()).isEqualTo(replaces ? first : "");
+        assertThat(rpc.call("getrawmempool")).extracting(JsonNode::asText)
+                .containsExactly(replaces ? second.at("/transactions/0/txid").asText() : first);
     }
 
     @Test

@@ -259,7 +259,7 @@ class HandoverTest {
     private VerifiedNode run(Path from, Path to, Consumer<String> progress) throws Exception {
         return open(from, to, (handover, lnd) -> {
             VerifiedNode node = VerifiedNode.of(LndNode.read(lnd, "regtest"), FixtureKey.of(FIXTURE), Networks.REGTEST);
-            handover.run(node, seed, progress);
+            handover.run(node, new ImportChain(), seed, progress);
             return node;
         });
     }

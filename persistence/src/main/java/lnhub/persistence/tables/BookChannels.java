@@ -68,24 +68,31 @@ public final class BookChannels {
                 .anyMatch(stored -> stored.has(account))) {
             return;
         }
-        ChannelLabel label = account.label();
         Optional<Remainder> remainder = account.remainder();
         int height = remainder.map(Remainder::height).orElse(0);
         Sql.transaction(dataSource, connection -> {
             long atMs = Sql.query(connection, "SELECT at_ms FROM book_channel WHERE channel = ? "
                             + "AND remainder_height = ? AND remainder_height > 0", row -> row.getLong(1), channel,
                     height).stream().findFirst().orElse(now.timeOf(height));
-            if (Sql.put(connection, TABLE, channel, revision, digest(account).unsafeArray(),
-                    label.funding().txid().unsafeArray(), label.funding().index(), label.peer().unsafeArray(),
-                    label.id().map(ShortChannelId::value).orElse(null), label.capacitySat(), ended,
-                    remainder.map(rest -> rest.kind().name()).orElse(null), height,
-                    remainder.map(Remainder::msat).orElse(0L), remainder.map(Remainder::limboMsat).orElse(0L), atMs)) {
+            if (put(connection, account, revision, ended, atMs)) {
                 BookMovements.replace(connection, account, now::timeOf);
                 BookHtlcs.put(connection, account.ref(), remainder.map(Remainder::htlcs).orElse(List.of()));
                 BookBacklog.add(connection, BookSource.Kind.CHANNEL, account.ref().value());
             }
             return null;
         });
+    }
+
+    /** Without its movements and HTLCs. */
+    static boolean put(Connection connection, ChannelAccount account, long revision, boolean ended, long atMs)
+            throws SQLException {
+        ChannelLabel label = account.label();
+        Optional<Remainder> remainder = account.remainder();
+        return Sql.put(connection, TABLE, account.ref().value().unsafeArray(), revision, digest(account).unsafeArray(),
+                label.funding().txid().unsafeArray(), label.funding().index(), label.peer().unsafeArray(),
+                label.id().map(ShortChannelId::value).orElse(null), label.capacitySat(), ended,
+                remainder.map(rest -> rest.kind().name()).orElse(null), remainder.map(Remainder::height).orElse(0),
+                remainder.map(Remainder::msat).orElse(0L), remainder.map(Remainder::limboMsat).orElse(0L), atMs);
     }
 
     /** For a channel whose last state is not known any more: the stored one is final. */

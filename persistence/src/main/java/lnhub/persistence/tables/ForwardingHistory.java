@@ -1,5 +1,6 @@
 package lnhub.persistence.tables;
 
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -107,6 +108,17 @@ public final class ForwardingHistory {
                     return insert.executeBatch();
                 }
             });
+        }
+    }
+
+    /** Before any process has run. */
+    static void insert(Connection connection, List<Forward> forwards) throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(Dialect.of(connection).insertIfAbsent(TABLE))) {
+            for (Forward forward : forwards) {
+                bind(insert, forward, forward.resolvedMs());
+                insert.addBatch();
+            }
+            insert.executeBatch();
         }
     }
 

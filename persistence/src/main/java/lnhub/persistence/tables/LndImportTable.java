@@ -5,14 +5,17 @@ import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import lnhub.persistence.kryo.KryoCodec;
-import lnhub.protocol.books.Account;
+import lnhub.protocol.books.ChannelAccount;
+import lnhub.protocol.books.ChannelLabel;
 import lnhub.protocol.books.Entry;
-import lnhub.protocol.books.EntryKind;
+import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.claims.RevokedHtlc;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.Bytes32;
@@ -28,7 +31,12 @@ public final class LndImportTable {
     /** All that a {@link Writer} writes to. Until the first start they hold nothing else. */
     private static final List<String> IMPORTED =
             List.of("\"event_journal\"", "channel_directory", "channel_policy", "revoked_htlcs", "book_entry",
-                    "book_sum", "key_family");
+                    "book_sum", "book_channel", "key_family", "forwarding", "ledger_backlog");
+    private static final String TRAFFIC = """
+            SELECT channel, MIN(resolved_ms), MAX(resolved_ms), SUM(msat) FROM (
+              SELECT incoming_channel AS channel, resolved_ms, amount_in_msat AS msat FROM forwarding
+              UNION ALL SELECT outgoing_channel, resolved_ms, -amount_out_msat FROM forwarding) AS both_ways
+            GROUP BY channel""";
 
     /** The names are stored. */
     public enum State {
@@ -49,6 +57,10 @@ public final class LndImportTable {
      * @param alias lnd's; empty where it is not known, and then the colour is not either
      */
     public record Import(String id, State state, String source, PublicKey seedId, String alias, int rgbColor) {
+    }
+
+    /** The forwards of a channel. @param netMsat what they have added to our balance */
+    public record Traffic(long firstMs, long lastMs, long netMsat) {
     }
 
     /** Writes all channels. */
@@ -76,13 +88,37 @@ public final class LndImportTable {
             ChannelPolicies.put(connection, List.of(policy));
         }
 
-        /** Enters our balance in a channel into the books. */
-        public void balance(ChannelRef channel, long msat, long atMs) throws SQLException {
-            Account account = Account.of(channel);
+        /** The first events of invoices. */
+        public void invoices(KryoCodec codec, List<JournalWriter.Row> rows) throws SQLException {
+            events(codec, rows);
+            Sql.batch(connection, "INSERT INTO ledger_backlog (place, persistence_id, late) VALUES (?, ?, FALSE)",
+                    IntStream.range(0, rows.size()).boxed().toList(), at -> List.of(at, rows.get(at).persistenceId()));
+        }
+
+        /** Adds those that are not there yet. */
+        public void forwards(List<ForwardingHistory.Forward> forwards) throws SQLException {
+            ForwardingHistory.insert(connection, forwards);
+        }
+
+        /** Of all that {@link #forwards} has added. */
+        public Map<ChannelRef, Traffic> traffic() throws SQLException {
+            return Sql.query(connection, TRAFFIC, row -> Map.entry(new ChannelRef(Bytes32.wrap(row.getBytes(1))),
+                    new Traffic(row.getLong(2), row.getLong(3), row.getBigDecimal(4).longValueExact()))).stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        }
+
+        /** Names a channel that only the history has. */
+        public void ended(ChannelRef channel, ChannelLabel label) throws SQLException {
+            listing(new ChannelDirectory.Listing(channel.toHex(), 1, ChannelParams.channelId(label.funding()),
+                    label.peer(), label.id(), label.capacitySat(), "Closed", true));
+            BookChannels.put(connection, new ChannelAccount(channel, label, List.of(), Optional.empty(),
+                    Optional.empty()), 1, true, 0);
+        }
+
+        /** Opens a channel's account in the books. */
+        public void entries(ChannelRef channel, List<Entry> entries) throws SQLException {
             BookEntries.post(connection, List.of(new BookEntries.Posting(
-                    BookSource.of(BookSource.Kind.IMPORT, channel.value()),
-                    List.of(Entry.of(atMs, EntryKind.IMPORT, Account.OUTSIDE, account, msat, account, "")),
-                    _ -> true)));
+                    BookSource.of(BookSource.Kind.IMPORT, channel.value()), entries, _ -> true)));
         }
 
         public void nextKeyIndex(int family, int index) throws SQLException {

@@ -20,7 +20,8 @@ public record Release(int clusterVersion, List<String> migrations) {
             "026-cluster-version.sql", "027-fees.sql", "028-graph.sql", "029-permanent-peers.sql",
             "030-disabled.sql", "031-resolutions.sql", "032-lnd-import.sql", "033-books.sql",
             "034-offers-addresses.sql", "035-towers.sql", "036-tower-turns.sql", "037-book-peers.sql",
-            "038-fee-refusals.sql", "039-key-families.sql", "040-reject-htlc.sql", "041-reputation.sql"));
+            "038-fee-refusals.sql", "039-key-families.sql", "040-reject-htlc.sql", "041-reputation.sql",
+            "042-book-imports.sql"));
 
     /** The lowest committed version at which it runs beside other processes: it writes only one older format. */
     public int oldestClusterVersion() {

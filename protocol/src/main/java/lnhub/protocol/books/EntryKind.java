@@ -17,7 +17,7 @@ public enum EntryKind {
     PENALTY,
     /** Dust, rounding to satoshi, and HTLCs that were lost on chain. */
     LOST,
-    /** The balance of a channel from lnd, or of one that was restored from a backup. */
+    /** The balance of a channel or the wallet of lnd, or of a channel that was restored from a backup. */
     IMPORT,
     /** What an earlier release has not recorded. */
     OPENING_BALANCE

@@ -60,6 +60,14 @@ public final class TransactionEntries {
         return List.copyOf(all.entries);
     }
 
+    /** A sweep of lnd's wallet. @param arrivedMsat what is left after the fee */
+    public static List<Entry> ofImport(Bytes32 txid, long atMs, long arrivedMsat, long feeMsat) {
+        TransactionEntries all = new TransactionEntries(txid, atMs, List.of());
+        all.add(EntryKind.IMPORT, Account.OUTSIDE, Account.WALLET, arrivedMsat + feeMsat, Account.WALLET);
+        all.add(EntryKind.WALLET_FEE, Account.WALLET, Account.EXPENSES, feeMsat, Account.WALLET);
+        return List.copyOf(all.entries);
+    }
+
     /** @return what has gone from {@code other} into channels */
     private long ofChannels(Account other) {
         Map<List<Object>, Movement> merged = new LinkedHashMap<>();

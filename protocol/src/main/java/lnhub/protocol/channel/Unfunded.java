@@ -1,16 +1,23 @@
 package lnhub.protocol.channel;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lnhub.protocol.channel.candidates.PendingSplice;
 import lnhub.protocol.channel.candidates.SpliceAttempt;
 import lnhub.protocol.channel.candidates.Splices;
 import lnhub.protocol.channel.commitment.ChannelParams;
 import lnhub.protocol.channel.commitment.Commitments;
 import lnhub.protocol.channel.commitment.Funding;
+import lnhub.protocol.channel.commitment.Htlc;
+import lnhub.protocol.channel.commitment.Origin;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.FundingOutput;
+import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
 /**
@@ -58,7 +65,14 @@ public record Unfunded() implements ChannelState {
 
     private static Normal imported(Event.Imported event) {
         Commitments commitments = event.commitments();
-        return new Normal(new Funded(commitments, Debts.NONE.with(new RevokedQueue(event.revokedHtlcs(), List.of())),
+        // Their incoming channels offer them again, and that must not make second HTLCs.
+        Map<ChannelRef, List<Long>> answered = commitments.offered().htlcs().stream().map(Htlc.Offered::origin)
+                .flatMap(origin -> origin instanceof Origin.Forwarded from && from.htlcId() >= 0 ? Stream.of(from)
+                        : Stream.empty())
+                .collect(Collectors.groupingBy(Origin.Forwarded::incoming, TreeMap::new,
+                        Collectors.mapping(Origin.Forwarded::htlcId, Collectors.toList())));
+        Debts debts = Debts.NONE.answering(answered, Map.of()).with(new RevokedQueue(event.revokedHtlcs(), List.of()));
+        return new Normal(new Funded(commitments, debts,
                 true, event.remoteAlias(), Optional.empty(), Optional.empty(),
                 commitments.funding().shortChannelId().map(ShortChannelId::blockHeight).orElse(0), OptionalInt.empty(),
                 OptionalInt.empty(), Optional.empty(), true, Splices.NONE));

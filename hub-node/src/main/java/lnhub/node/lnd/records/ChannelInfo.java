@@ -106,4 +106,15 @@ record ChannelInfo(long type, Bytes32 chainHash, OutPoint funding, ShortChannelI
     boolean restored() {
         return (status & RESTORED) != 0;
     }
+
+    /** As lncli's commitment_type. */
+    String typeName() {
+        if (is(Type.TAPROOT) || is(Type.TAPROOT_FINAL)) {
+            return is(Type.TAPSCRIPT_ROOT) ? "SIMPLE_TAPROOT_OVERLAY" : "SIMPLE_TAPROOT";
+        }
+        if (is(Type.ANCHORS)) {
+            return is(Type.LEASED) ? "SCRIPT_ENFORCED_LEASE" : "ANCHORS";
+        }
+        return is(Type.STATIC_REMOTE_KEY) ? "STATIC_REMOTE_KEY" : "LEGACY";
+    }
 }

@@ -3,6 +3,7 @@ package lnhub.node.lnd.records;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import lnhub.protocol.claims.ChainTransaction;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.transactions.OutPoint;
@@ -17,7 +18,7 @@ import lnhub.routing.forward.RelayPolicy;
  *
  * @param peerAlias the peer's own text, or empty
  * @param shortChannelId the confirmed one, also of a zero-conf channel; 0 before the funding has confirmed
- * @param anchors option_anchors; otherwise a movable channel has option_static_remotekey
+ * @param type as lncli's commitment_type; a movable channel has ANCHORS or STATIC_REMOTE_KEY
  * @param aliasOnly the channel type has option_scid_alias
  * @param remoteCommit the peer's oldest commitment that it has not revoked
  * @param remoteCurrentPoint the per-commitment point of {@code remoteCommit}
@@ -28,17 +29,29 @@ import lnhub.routing.forward.RelayPolicy;
  * @param localAlias the one that lnd sent in channel_ready
  * @param policy ours, unchanged; see {@link BoundedPolicy}
  * @param remoteAnnouncement the peer's half of the channel_announcement
+ * @param baseId by which lnd's circuits and history name it
  * @param peerAddresses as host:port, the most promising first; an IPv6 host is in brackets
  */
 public record LndChannel(PublicKey peer, String peerAlias, OutPoint funding, long capacitySat,
-        ShortChannelId shortChannelId, boolean initiator, boolean announced, boolean anchors, boolean aliasOnly,
+        ShortChannelId shortChannelId, boolean initiator, boolean announced, String type, boolean aliasOnly,
         boolean zeroConf, int minimumDepth, long sentMsat, long receivedMsat, Config local, Config remote,
         Commit localCommit, Commit remoteCommit,
         PublicKey remoteCurrentPoint, Optional<PublicKey> remoteNextPoint, Bytes32 shachainRoot,
         OptionalInt shachainKeyIndex, SecretStore remoteSecrets, boolean lastWasRevoke,
         Optional<ShortChannelId> localAlias, Optional<ShortChannelId> remoteAlias,
         Optional<RelayPolicy> policy, Optional<Announcement> remoteAnnouncement, List<String> peerAddresses,
-        List<Obstacle> obstacles) {
+        ShortChannelId baseId, Optional<Close> close, List<Obstacle> obstacles) {
+
+    /** Which commitment has confirmed. */
+    public enum ClosedBy { OURS, PEERS, PEERS_NEXT, UNKNOWN }
+
+    /**
+     * A force close of which lnd has not swept all.
+     *
+     * @param htlcs of the commitment that has confirmed
+     */
+    public record Close(Bytes32 txid, int height, ClosedBy by, List<LndHtlc> htlcs) {
+    }
 
     /**
      * One side, as lnd's ChannelConfig. Each limit binds this side. So all but the dust limit are what the other side
@@ -70,13 +83,17 @@ public record LndChannel(PublicKey peer, String peerAlias, OutPoint funding, lon
      * @param transaction unsigned
      * @param signature the peer's, of our commitment: DER and SIGHASH_ALL, as {@code DerSignature} reads it. Of the
      *        peer's commitment it means nothing
-     * @param htlcs how many it has, trimmed ones too
+     * @param htlcs trimmed ones too
      */
     public record Commit(long height, long localLogIndex, long localHtlcIndex, long remoteLogIndex,
             long remoteHtlcIndex, long localBalanceMsat, long remoteBalanceMsat, long feePerKw, Bytes transaction,
-            Bytes signature, int htlcs) {
+            Bytes signature, List<LndHtlc> htlcs) {
         /** A channel that was restored from a backup has no commitments. */
-        static final Commit NONE = new Commit(0, 0, 0, 0, 0, 0, 0, 0, Bytes.EMPTY, Bytes.EMPTY, 0);
+        static final Commit NONE = new Commit(0, 0, 0, 0, 0, 0, 0, 0, Bytes.EMPTY, Bytes.EMPTY, List.of());
+
+        boolean has(Bytes32 txid) {
+            return !transaction.isEmpty() && ChainTransaction.parse(transaction).txid().equals(txid);
+        }
     }
 
     /** The signatures of one side's announcement_signatures. */
@@ -88,8 +105,22 @@ public record LndChannel(PublicKey peer, String peerAlias, OutPoint funding, lon
         obstacles = List.copyOf(obstacles);
     }
 
+    public boolean anchors() {
+        return type.equals("ANCHORS");
+    }
+
     public boolean movable() {
         return obstacles.isEmpty();
+    }
+
+    /** Whether it must be able to close at a deadline, before its peer has confirmed its state. */
+    public boolean needsTrust() {
+        return close.isEmpty() && !htlcs().isEmpty();
+    }
+
+    /** Those that can still be paid. */
+    public List<LndHtlc> htlcs() {
+        return close.map(Close::htlcs).orElse(localCommit.htlcs);
     }
 
     /** The funding output as lncli writes it. */

@@ -1,45 +1,33 @@
 package lnhub.node.lnd.records;
 
 import java.io.IOException;
-import java.sql.Connection;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 import lnhub.node.config.Networks;
 import lnhub.node.lnd.store.Bucket;
 import lnhub.node.lnd.store.LndDatabase;
 import lnhub.protocol.crypto.PublicKey;
 
 /**
- * What an import needs of an lnd node, but for the revocation logs, which {@link RevocationLog} streams.
+ * What an import needs of an lnd node, but for what {@link RevocationLog} and {@link ForwardingLog} stream.
  *
  * @param alias the operator's text
  * @param addresses that the node announces, as host:port
- * @param lastBlock to which lnd's wallet was synced. It tells when lnd last ran, whatever a copy did to file times
- * @param usedAddresses the highest next index of any branch of the wallet's default accounts; 0 if unknown
- * @param nextKeyIndexes by key family of lnd's tools; empty if unknown
  * @param channels those that lnd holds as open: also pending ones, and closing ones until the close has confirmed
- * @param obstacles other than those of {@code channels}
+ * @param closing those whose close has confirmed, and of which lnd has not swept all
+ * @param ended all earlier ones
  */
-public record LndNode(PublicKey nodeId, String alias, int rgbColor, List<String> addresses,
-        Optional<LastBlock> lastBlock, int usedAddresses, Map<Integer, Integer> nextKeyIndexes,
-        List<LndChannel> channels, List<Obstacle> obstacles) {
+public record LndNode(PublicKey nodeId, String alias, int rgbColor, List<String> addresses, LndWallet wallet,
+        List<LndChannel> channels, List<LndChannel> closing, List<ClosedChannels.Summary> ended, HtlcsInFlight htlcs,
+        LndInvoices.Open invoices) {
 
-    /** lnd 0.17.5 to 0.21. The migrations between them change mission control, waiting proofs and the replay log. */
+    /** lnd 0.17.5 to 0.22. The migrations between them change mission control, waiting proofs and the replay log. */
     private static final int OLDEST_VERSION = 31;
     private static final int NEWEST_VERSION = 35;
-
-    /** @param time of its header */
-    public record LastBlock(int height, Instant time) {
-    }
-
-    public LndNode {
-        addresses = List.copyOf(addresses);
-        nextKeyIndexes = Map.copyOf(nextKeyIndexes);
-        channels = List.copyOf(channels);
-        obstacles = List.copyOf(obstacles);
-    }
 
     /**
      * Also reads the revocation logs of the movable channels to their ends, so that damage shows now.
@@ -48,7 +36,8 @@ public record LndNode(PublicKey nodeId, String alias, int rgbColor, List<String>
      * @throws IOException if the database is of another version or chain, or damaged
      */
     public static LndNode read(LndDatabase database, String network) throws IOException {
-        LndNode node = read(database.channels(), database.wallet(), database.nativeSql(), network);
+        LndNode node = read(database.channels(), wallet(database, Networks.of(network).isMainnet()),
+                database.nativeSql().map(NativeSql::new), network);
         for (LndChannel channel : node.channels) {
             if (channel.movable()) {
                 RevocationLog.read(database, channel, _ -> { });
@@ -57,17 +46,35 @@ public record LndNode(PublicKey nodeId, String alias, int rgbColor, List<String>
         return node;
     }
 
-    static LndNode read(Bucket root, Optional<Bucket> wallet, Optional<Connection> nativeSql, String network)
+    private static LndWallet wallet(LndDatabase database, boolean mainnet) throws IOException {
+        Optional<SqlWallet> tables = database.walletSql().isEmpty() ? Optional.empty()
+                : SqlWallet.in(new NativeSql(database.walletSql().get()));
+        Optional<LndWallet.Records> records = tables.<LndWallet.Records>map(found -> found)
+                .or(() -> database.wallet().map(WalletRecords::new));
+        return records.isEmpty() ? LndWallet.UNKNOWN : LndWallet.read(records.get(), mainnet);
+    }
+
+    static LndNode read(Bucket root, LndWallet wallet, Optional<NativeSql> nativeSql, String network)
             throws IOException {
         checkVersion(root);
         LndGraph graph = SqlGraph.of(nativeSql).orElseGet(() -> new KeyValueGraph(root));
         LndGraph.Node self = graph.source();
-        return new LndNode(self.id(), self.alias(), self.rgbColor(), self.addresses(),
-                wallet.isEmpty() ? Optional.empty() : WalletRecords.lastBlock(wallet.get()),
-                wallet.isEmpty() ? 0 : WalletRecords.usedAddresses(wallet.get()),
-                wallet.isEmpty() ? Map.of()
-                        : WalletRecords.nextKeyIndexes(wallet.get(), Networks.of(network).isMainnet()),
-                new OpenChannels(root, graph, self.id(), network).read(), ClosedChannels.unswept(root));
+        OpenChannels reader = new OpenChannels(root, graph, self.id(), network);
+        List<LndChannel> channels = reader.read();
+        List<LndChannel> closing = new ArrayList<>();
+        List<ClosedChannels.Summary> ended = new ArrayList<>();
+        for (ClosedChannels.Summary summary : ClosedChannels.read(root)) {
+            if (summary.pending()) {
+                closing.add(reader.closed(summary, wallet.lastBlock().stream().mapToInt(LndWallet.LastBlock::height)
+                        .findFirst()));
+            } else {
+                ended.add(summary);
+            }
+        }
+        LndInvoices invoices = new LndInvoices(root, nativeSql);
+        return new LndNode(self.id(), self.alias(), self.rgbColor(), self.addresses(), wallet, channels, closing, ended,
+                new HtlcsInFlight(root, Stream.concat(channels.stream(), closing.stream()).toList(), invoices),
+                invoices.open(Instant.now()));
     }
 
     private static void checkVersion(Bucket root) throws IOException {
@@ -76,12 +83,27 @@ public record LndNode(PublicKey nodeId, String alias, int rgbColor, List<String>
         long version = Fields.decodeIfPresent("dbp", metadata.get("dbp"), in -> in.u32("version")).orElse(33L);
         if (version < OLDEST_VERSION || version > NEWEST_VERSION) {
             throw new IOException("lnd's database has version " + version + ", and the hub reads " + OLDEST_VERSION
-                    + " to " + NEWEST_VERSION + " (lnd 0.17.5 to 0.21): "
+                    + " to " + NEWEST_VERSION + " (lnd 0.17.5 to 0.22): "
                     + (version < OLDEST_VERSION ? "upgrade lnd, and start it once" : "a later hub is needed"));
         }
     }
 
+    /** The open ones, and then those that are closing. */
+    public List<LndChannel> all() {
+        return Stream.concat(channels.stream(), closing.stream()).toList();
+    }
+
+    /** Other than those of single channels. */
+    public List<Obstacle> obstacles() {
+        return htlcs.obstacles();
+    }
+
+    /** The block by which the hub must run, if HTLCs are in flight. */
+    public OptionalInt dueHeight() {
+        return htlcs.dueHeight(wallet.lastBlock().map(LndWallet.LastBlock::height).orElse(0));
+    }
+
     public boolean canMove() {
-        return obstacles.isEmpty() && channels.stream().allMatch(LndChannel::movable);
+        return obstacles().isEmpty() && all().stream().allMatch(LndChannel::movable);
     }
 }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import lnhub.node.config.Networks;
 import lnhub.node.lnd.records.ChannelInfo.Type;
 import lnhub.node.lnd.records.Fields.Decoder;
@@ -22,7 +23,7 @@ import lnhub.protocol.wire.WireReader;
 
 /**
  * Reads the channels in {@code open-chan-bucket}, which is nested by peer, chain and funding output, and joins each
- * with what other buckets and the graph have on it.
+ * with what other buckets and the graph have on it. Those that lnd still sweeps have the same records.
  */
 final class OpenChannels {
     private static final String OPEN = "open-chan-bucket";
@@ -62,6 +63,14 @@ final class OpenChannels {
         return parent.bucket(key).orElseThrow(() -> Fields.damaged(OPEN, "a bucket is missing"));
     }
 
+    /** lnd keeps a closed channel as it was last, without its revocation log. */
+    LndChannel closed(ClosedChannels.Summary summary, OptionalInt lastBlock) throws IOException {
+        Bucket bucket = nested(root, Bucket.key("historical-chan-bucket")).bucket(Fields.key(summary.funding()))
+                .orElseThrow(() -> Fields.damaged("in historical-chan-bucket of channel "
+                        + LndChannel.channelPoint(summary.funding()), "it is missing"));
+        return new Records(bucket, summary.funding()).channel(Optional.of(summary), lastBlock);
+    }
+
     List<LndChannel> read() throws IOException {
         readAliases();
         Map<OutPoint, Boolean> closed = readOutpointIndex();
@@ -75,7 +84,8 @@ final class OpenChannels {
                     OutPoint funding = Fields.decode("key in " + OPEN, Optional.of(key), Fields::outPoint);
                     // On SQL, lnd 0.21 leaves the bucket of a closed channel, and only marks it in the index.
                     if (!Boolean.TRUE.equals(closed.remove(funding))) {
-                        channels.add(new Records(nested(chain, key), funding).channel());
+                        channels.add(new Records(nested(chain, key), funding).channel(Optional.empty(),
+                                OptionalInt.empty()));
                     }
                 }
             }
@@ -121,7 +131,7 @@ final class OpenChannels {
         in.skip(8, "fee");
         return new Commit(height, localLogIndex, localHtlcIndex, remoteLogIndex, remoteHtlcIndex, localMsat, remoteMsat,
                 Fields.count(in, "feerate"), Fields.transaction(in, "transaction"),
-                Fields.withSighashAll(Fields.varBytes(in, "signature")), in.u16("number of HTLCs"));
+                Fields.withSighashAll(Fields.varBytes(in, "signature")), LndHtlc.decodeAll(in));
     }
 
     /** The records of one channel. */
@@ -136,27 +146,31 @@ final class OpenChannels {
             this.name = "channel " + LndChannel.channelPoint(funding);
         }
 
-        LndChannel channel() throws IOException {
+        LndChannel channel(Optional<ClosedChannels.Summary> summary, OptionalInt lastBlock) throws IOException {
             ChannelInfo info = info();
             Commit local = info.restored() ? Commit.NONE : commit(0, "our");
             Commit remote = info.restored() ? Commit.NONE : commit(1, "the peer's");
             RevocationState revocation = required("revocation-state-key", RevocationState::decode);
-            List<Obstacle> obstacles = new ChannelObstacles(info, local, remote,
+            Optional<LndChannel.Close> close = summary.isEmpty() ? Optional.empty()
+                    : Optional.of(ClosedChannels.close(root, summary.get(), local, remote));
+            ChannelObstacles checks = new ChannelObstacles(info, local, remote,
                     indexed("channelOpeningState", Fields.key(funding), in -> in.u16("state") != MARKED_OPEN)
                             .orElse(true), revocation.nextPoint().isPresent(),
                     bucket.get("shutdown-info-key").isPresent(), bucket.get("commit-diff-key").isPresent(),
-                    bucket.bucket("revocation-log-key").isPresent()).all();
+                    bucket.bucket("revocation-log-key").isPresent());
+            List<Obstacle> obstacles = close.isEmpty() ? checks.all()
+                    : checks.ofClosed(close.get(), summary.get().balanceSat(), lastBlock);
             Optional<LndGraph.Node> peer = graph.node(info.peer());
             LndGraph.Edge edge = edge(info);
             return new LndChannel(info.peer(), peer.map(LndGraph.Node::alias).orElse(""), funding, info.capacitySat(),
-                    info.confirmedId(), info.initiator(), info.announced(), info.is(Type.ANCHORS),
+                    info.confirmedId(), info.initiator(), info.announced(), info.typeName(),
                     info.is(Type.SCID_ALIAS_TYPE), info.is(Type.ZERO_CONF), info.minimumDepth(), info.sentMsat(),
                     info.receivedMsat(), info.local(), info.remote(), local, remote, revocation.currentPoint(),
                     revocation.nextPoint(), revocation.root(), info.shachainKeyIndex(), revocation.secrets(),
                     optional("last-was-revoke", in -> Fields.bool(in, "flag")).orElse(false),
                     Optional.ofNullable(aliasByBaseId.get(info.baseId())), remoteAlias(),
                     edge.policy(), edge.remoteAnnouncement(), LndAddresses.bestFirst(connectedAddresses(info.peer()),
-                            peer.map(LndGraph.Node::addresses).orElse(List.of())), obstacles);
+                            peer.map(LndGraph.Node::addresses).orElse(List.of())), info.baseId(), close, obstacles);
         }
 
         private ChannelInfo info() throws IOException {

@@ -1,12 +1,8 @@
 package lnhub.node.lnd.records;
 
 import java.io.IOException;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,10 +13,10 @@ import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
 
 /** lnd's graph in its native SQL tables, where {@code db.use-native-sql} puts it since lnd 0.20. */
-record SqlGraph(Connection sql) implements LndGraph {
+record SqlGraph(NativeSql sql) implements LndGraph {
     /** Versions in lnd's table {@code migration_tracker}. */
     private static final int GRAPH_MIGRATED = 10;
-    private static final int NEWEST_VERSION = 18;
+    private static final int NEWEST_VERSION = 21;
 
     /** Version 1 is the gossip of BOLT 7. */
     private static final String NODE = "SELECT n.id, n.pub_key, n.alias, n.color FROM graph_nodes n"
@@ -37,47 +33,34 @@ record SqlGraph(Connection sql) implements LndGraph {
             LEFT JOIN graph_channel_policies p ON p.channel_id = c.id AND p.node_id = n.id AND p.version = 1
             WHERE c.version = 1 AND c.scid = ? AND n.pub_key = ?""";
 
-    private interface Row<T> {
-        T read(ResultSet row) throws SQLException, IOException;
-    }
-
     /**
      * @return empty if the graph is not in native SQL
      * @throws IOException for a later schema, in which the channels themselves may have left the key-value table
      */
-    static Optional<LndGraph> of(Optional<Connection> nativeSql) throws IOException {
-        if (nativeSql.isEmpty() || !hasTracker(nativeSql.get())) {
+    static Optional<LndGraph> of(Optional<NativeSql> nativeSql) throws IOException {
+        if (nativeSql.isEmpty() || !nativeSql.get().hasTable(Optional.empty(), "migration_tracker")) {
             return Optional.empty();
         }
         SqlGraph graph = new SqlGraph(nativeSql.get());
-        int version = graph.query("migration_tracker", "SELECT MAX(version) FROM migration_tracker",
+        int version = graph.sql.query("migration_tracker", "SELECT MAX(version) FROM migration_tracker",
                 row -> row.getInt(1)).getFirst();
         if (version > NEWEST_VERSION) {
             throw new IOException("lnd's native SQL tables (db.use-native-sql) have version " + version
-                    + ", and the hub reads up to " + NEWEST_VERSION + " (lnd 0.21): a later hub is needed");
+                    + ", and the hub reads up to " + NEWEST_VERSION + " (lnd 0.22): a later hub is needed");
         }
         return version < GRAPH_MIGRATED ? Optional.empty() : Optional.of(graph);
-    }
-
-    /** Asked first, because on PostgreSQL a failed query ends the transaction. */
-    private static boolean hasTracker(Connection sql) throws IOException {
-        try (ResultSet tables = sql.getMetaData().getTables(null, sql.getSchema(), "migration_tracker", null)) {
-            return tables.next();
-        } catch (SQLException failed) {
-            throw new IOException("cannot list lnd's native SQL tables: " + failed.getMessage(), failed);
-        }
     }
 
     @Override
     public Node source() throws IOException {
         String name = "in graph_source_nodes";
-        return query(name, NODE + "n.id IN (SELECT node_id FROM graph_source_nodes)", this::node).stream().findFirst()
-                .orElseThrow(() -> Fields.damaged(name, "it is missing"));
+        return sql.query(name, NODE + "n.id IN (SELECT node_id FROM graph_source_nodes)", this::node).stream()
+                .findFirst().orElseThrow(() -> Fields.damaged(name, "it is missing"));
     }
 
     @Override
     public Optional<Node> node(PublicKey id) throws IOException {
-        return query("in graph_nodes of node " + id, NODE + "n.pub_key = ?", this::node, id.toArray()).stream()
+        return sql.query("in graph_nodes of node " + id, NODE + "n.pub_key = ?", this::node, id.toArray()).stream()
                 .findFirst();
     }
 
@@ -85,14 +68,14 @@ record SqlGraph(Connection sql) implements LndGraph {
         PublicKey id = PublicKey.wrap(row.getBytes("pub_key"));
         String color = Objects.requireNonNullElse(row.getString("color"), "");
         return new Node(id, Objects.requireNonNullElse(row.getString("alias"), ""),
-                color.isEmpty() ? 0 : Integer.decode(color), LndAddresses.usable(query(
+                color.isEmpty() ? 0 : Integer.decode(color), LndAddresses.usable(sql.query(
                         "in graph_node_addresses of node " + id, ADDRESSES, each -> each.getString(1),
                         row.getLong("id"))));
     }
 
     @Override
     public Optional<Edge> edge(ShortChannelId id, PublicKey self, String channel) throws IOException {
-        return query("in graph_channels of " + channel, EDGE, row -> {
+        return sql.query("in graph_channels of " + channel, EDGE, row -> {
             int peer = row.getBoolean("we_are_first") ? 2 : 1;
             return new Edge(row.getObject("timelock") == null ? Optional.empty() : Optional.of(policy(row)),
                     LndGraph.announcement(bytes(row, "node_" + peer + "_signature"),
@@ -109,24 +92,5 @@ record SqlGraph(Connection sql) implements LndGraph {
 
     private static Bytes bytes(ResultSet row, String column) throws SQLException {
         return Optional.ofNullable(row.getBytes(column)).map(Bytes::wrap).orElse(Bytes.EMPTY);
-    }
-
-    private <T> List<T> query(String name, String query, Row<T> reader, Object... parameters) throws IOException {
-        try (PreparedStatement statement = sql.prepareStatement(query)) {
-            for (int i = 0; i < parameters.length; i++) {
-                statement.setObject(i + 1, parameters[i]);
-            }
-            List<T> rows = new ArrayList<>();
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    rows.add(reader.read(row));
-                }
-            }
-            return rows;
-        } catch (SQLException failed) {
-            throw new IOException("cannot read lnd's record " + name + ": " + failed.getMessage(), failed);
-        } catch (IllegalArgumentException invalid) {
-            throw Fields.damaged(name, invalid.getMessage());
-        }
     }
 }

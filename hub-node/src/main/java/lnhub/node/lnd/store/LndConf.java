@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The settings in lnd.conf. A setting's name is unique, so its section does not matter. */
 final class LndConf {
@@ -27,6 +28,10 @@ final class LndConf {
     private static String unquote(String value) {
         return value.matches("\".*\"") ? value.substring(1, value.length() - 1).replaceAll("\\\\([\"\\\\])", "$1")
                 : value;
+    }
+
+    Set<String> names() {
+        return Set.copyOf(settings.keySet());
     }
 
     Optional<String> get(String name) {

@@ -59,6 +59,11 @@ public final class LndDatabase implements AutoCloseable {
         return store.nativeSql();
     }
 
+    /** The same for the tables of a native SQL wallet: wallet.sqlite, or the PostgreSQL database. */
+    public Optional<Connection> walletSql() {
+        return store.walletSql();
+    }
+
     /** The file or the server's database, without a password. */
     public String describe() {
         return description;

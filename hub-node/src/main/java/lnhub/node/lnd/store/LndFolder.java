@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Where an lnd keeps its database: data folder, network and backend. lnd may have got any of them as a flag, which
@@ -55,6 +56,11 @@ public final class LndFolder {
     /** One of mainnet, testnet, testnet4, signet and regtest. */
     public String network() {
         return network;
+    }
+
+    /** The names of those that lnd.conf has. */
+    public Set<String> settings() {
+        return conf.names();
     }
 
     /** lnd honours datadir only if its lnddir is the default, ~/.lnd; and in a copy it still names the original. */

@@ -26,6 +26,7 @@ final class SqliteStore implements Store {
     private final Connection connection;
     private final Optional<Bucket> wallet;
     private final Optional<Connection> nativeSql;
+    private final Optional<Connection> walletSql;
 
     SqliteStore(Path graphFolder, Path chainFolder, boolean exclusive, Resources resources) throws IOException {
         this.exclusive = exclusive;
@@ -33,7 +34,10 @@ final class SqliteStore implements Store {
         path = graphFolder.resolve(CHANNELS);
         connection = open(path);
         Path chain = chainFolder.resolve("chain.sqlite");
-        wallet = Files.notExists(chain) ? Optional.empty()
+        Path walletTables = chainFolder.resolve("wallet.sqlite");
+        walletSql = Files.notExists(walletTables) ? Optional.empty() : Optional.of(open(walletTables));
+        // Beside a native SQL wallet that file has only the macaroons.
+        wallet = Files.notExists(chain) || walletSql.isPresent() ? Optional.empty()
                 : Optional.of(SqlBucket.root(open(chain), chain.toString(), "walletdb_kv"));
         Path tables = graphFolder.resolve("lnd.sqlite");
         nativeSql = Files.notExists(tables) ? Optional.empty() : Optional.of(open(tables));
@@ -127,6 +131,11 @@ final class SqliteStore implements Store {
     @Override
     public Optional<Connection> nativeSql() {
         return nativeSql;
+    }
+
+    @Override
+    public Optional<Connection> walletSql() {
+        return walletSql;
     }
 
     @Override

@@ -12,6 +12,11 @@ interface Store {
 
     Optional<Connection> nativeSql();
 
+    /** Where the tables of a native SQL wallet would be. */
+    default Optional<Connection> walletSql() {
+        return nativeSql();
+    }
+
     /** The text that keeps lnd from starting on this store, whoever wrote it. */
     default Optional<String> tombstone() throws IOException {
         return Tombstone.read(channels());

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import lnhub.node.config.Networks;
 import lnhub.node.wallet.Addresses;
 import lnhub.ops.command.NodeClient;
+import lnhub.ops.hubrpc.MarkImportRequest;
 import lnhub.ops.lnrpc.GetInfoRequest;
 import lnhub.ops.lnrpc.GetInfoResponse;
 import lnhub.ops.lnrpc.LightningGrpc;
@@ -63,9 +64,15 @@ public final class HubWallet {
     }
 
     /** The unconfirmed ones too. */
-    List<Long> utxosSat() throws IOException {
+    List<Utxo> utxos() throws IOException {
         return ask(() -> lightning().listUnspent(ListUnspentRequest.newBuilder().setMaxConfs(Integer.MAX_VALUE)
-                .build())).getUtxosList().stream().map(Utxo::getAmountSat).toList();
+                .build())).getUtxosList();
+    }
+
+    /** Tells the books that this transaction is no deposit. */
+    void markImport(String txid, long feeSat) throws IOException {
+        ask(() -> client.books().withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
+                .markImport(MarkImportRequest.newBuilder().setTxid(txid).setFeeSat(feeSat).build()));
     }
 
     /** Of new P2WPKH addresses. */

@@ -18,7 +18,7 @@ import lnhub.protocol.crypto.LndRootKey;
 
 /**
  * Sends all confirmed UTXOs of lnd's wallet to the hub's. It keeps no state: what is spent, also in the mempool, is
- * left alone, so it can be repeated at any time. It never replaces a transaction, which may be one that lnd published.
+ * left alone, so it can be repeated at any time. It replaces only its own transactions, at a higher feerate.
  */
 public final class WalletSweep {
     private static final int COINBASE_MATURITY = 100;
@@ -40,7 +40,8 @@ public final class WalletSweep {
 
     public enum Reason { IMMATURE, UNECONOMICAL, ALREADY_SPENT }
 
-    public record Result(List<Sent> sent, List<Left> left) {
+    /** @param replaced the txids of earlier sweeps */
+    public record Result(List<Sent> sent, List<Left> left, List<String> replaced) {
     }
 
     public WalletSweep(BitcoindRpc bitcoind, HubWallet hub, LndRootKey root) {
@@ -58,15 +59,18 @@ public final class WalletSweep {
         List<Left> left = new ArrayList<>();
         try {
             List<LndUtxo> spendable = new ArrayList<>();
-            for (LndUtxo utxo : UtxoScan.find(bitcoind, root, hub.network().isMainnet(), addresses)) {
-                obstacle(utxo).ifPresentOrElse(reason -> left.add(left(utxo, reason)), () -> spendable.add(utxo));
+            List<LndUtxo> found = UtxoScan.find(bitcoind, root, hub.network().isMainnet(), addresses);
+            EarlierSweeps earlier = new EarlierSweeps(bitcoind, hub.utxos(), feeratePerKw);
+            for (LndUtxo utxo : found) {
+                obstacle(utxo, earlier).ifPresentOrElse(reason -> left.add(left(utxo, reason)),
+                        () -> spendable.add(utxo));
             }
             spendable.sort(Comparator.comparingLong(LndUtxo::amountSat).reversed());
             requireFeeBelowAmount(spendable, feeratePerKw);
             spendable.stream().filter(utxo -> !SweepTransaction.isWorthSpending(utxo, feeratePerKw))
                     .forEach(utxo -> left.add(left(utxo, Reason.UNECONOMICAL)));
             spendable.removeIf(utxo -> !SweepTransaction.isWorthSpending(utxo, feeratePerKw));
-            List<Long> walletSat = new ArrayList<>(hub.utxosSat());
+            List<Long> walletSat = new ArrayList<>(earlier.otherUtxosSat());
             long reserveSat = hub.reserveSat();
             for (List<LndUtxo> inputs : SweepTransaction.batches(spendable)) {
                 Optional<SweepTransaction> planned = SweepTransaction.plan(inputs, feeratePerKw, walletSat, reserveSat);
@@ -77,7 +81,7 @@ public final class WalletSweep {
                     inputs.forEach(utxo -> left.add(left(utxo, Reason.UNECONOMICAL)));
                 }
             }
-            return new Result(sent, left);
+            return new Result(sent, left, sent.isEmpty() ? List.of() : earlier.found());
         } catch (IOException | ChainException | RpcError failed) {
             List<String> published = sent.stream().flatMap(each -> each.txid().stream()).toList();
             throw new IOException(failed.getMessage() + (published.isEmpty() ? ""
@@ -97,10 +101,10 @@ public final class WalletSweep {
     }
 
     /** The scan knows nothing of the mempool, nor of blocks that came while it ran. */
-    private Optional<Reason> obstacle(LndUtxo utxo) throws InterruptedException {
+    private Optional<Reason> obstacle(LndUtxo utxo, EarlierSweeps earlier) throws InterruptedException {
         JsonNode now = bitcoind.call("gettxout", utxo.txid(), utxo.index(), true);
         if (now.isNull()) {
-            return Optional.of(Reason.ALREADY_SPENT);
+            return earlier.spend(utxo) ? Optional.empty() : Optional.of(Reason.ALREADY_SPENT);
         }
         if (now.path("coinbase").asBoolean() && now.path("confirmations").asInt() < COINBASE_MATURITY) {
             return Optional.of(Reason.IMMATURE);
@@ -114,11 +118,13 @@ public final class WalletSweep {
 
     private Sent send(SweepTransaction planned, boolean dryRun) throws IOException, InterruptedException {
         int outputs = planned.outputsSat().size();
-        return new Sent(dryRun ? Optional.empty() : Optional.of(publish(planned.signed(hub.newScripts(outputs)))),
+        return new Sent(dryRun ? Optional.empty() : Optional.of(publish(planned)),
                 planned.inputs().stream().map(LndUtxo::name).toList(), outputs, planned.amountSat(), planned.feeSat());
     }
 
-    private String publish(Transaction tx) throws IOException, InterruptedException {
+    private String publish(SweepTransaction planned) throws IOException, InterruptedException {
+        Transaction tx = planned.signed(hub.newScripts(planned.outputsSat().size()));
+        hub.markImport(tx.txid.toString(), planned.feeSat());
         try {
             return bitcoind.call("sendrawtransaction", HexFormat.of().formatHex(Transaction.write(tx))).asText();
         } catch (RpcError refused) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import lnhub.node.lnd.store.LndDatabase;
 import lnhub.protocol.units.Bytes;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -26,23 +25,12 @@ class ChannelObstaclesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"htlcs, 2 HTLCs in flight", "shutdown, is closing", "closing, is closing", "pending, is pending",
+    @CsvSource({"shutdown, is closing", "closing, is closing", "pending, is pending",
         "unconfirmed, has not confirmed", "taproot, a taproot channel"})
     void ofARealLnd(String channel, String cause) throws IOException {
         try (LndDatabase database = LndFixture.OBSTACLES.read(folder)) {
             assertOnly(LndFixture.OBSTACLES.channel(LndNode.read(database, "regtest"), channel).obstacles(), cause);
         }
-    }
-
-    @Test
-    void unsweptOutputsKeepTheNode() throws IOException {
-        EditedLnd lnd = new EditedLnd(folder.resolve("at-rest"), "unused");
-        try (LndDatabase database = LndFixture.OBSTACLES.read(folder)) {
-            database.channels().bucket("closed-chan-bucket").orElseThrow()
-                    .forEach(lnd.root.child("closed-chan-bucket")::put);
-        }
-        assertOnly(lnd.node().obstacles(), LndFixture.OBSTACLES.channelPoint("unswept") + " are not all swept");
-        assertThat(lnd.node().canMove()).isFalse();
     }
 
     /** The type, 0x22a, has 3 bytes; the status is at 81, and our funding key's family and index at 182. */

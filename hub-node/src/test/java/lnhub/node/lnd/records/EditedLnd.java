@@ -8,16 +8,22 @@ import lnhub.node.lnd.store.LndDatabase;
 import lnhub.node.lnd.store.MemoryBucket;
 import lnhub.protocol.units.Bytes;
 
-/** {@link LndFixture#AT_REST} in memory, for tests that change its records, mostly those of one channel. */
+/** A fixture in memory, for tests that change its records, mostly those of one channel. */
 final class EditedLnd {
     final MemoryBucket root;
     final MemoryBucket bucket;
     final LndChannel original;
+    private final LndFixture fixture;
     private final String name;
 
     EditedLnd(Path folder, String name) throws IOException {
+        this(LndFixture.AT_REST, folder, name);
+    }
+
+    EditedLnd(LndFixture fixture, Path folder, String name) throws IOException {
+        this.fixture = fixture;
         this.name = name;
-        try (LndDatabase database = LndFixture.AT_REST.read(folder)) {
+        try (LndDatabase database = fixture.read(folder)) {
             root = MemoryBucket.copyOf(database.channels());
         }
         original = channel();
@@ -31,11 +37,11 @@ final class EditedLnd {
     }
 
     LndNode node() throws IOException {
-        return LndNode.read(root, Optional.empty(), Optional.empty(), "regtest");
+        return LndNode.read(root, LndWallet.UNKNOWN, Optional.empty(), "regtest");
     }
 
     LndChannel channel() throws IOException {
-        return LndFixture.AT_REST.channel(node(), name);
+        return fixture.channel(node(), name);
     }
 
     /** Replaces {@code length} bytes of a record of the channel. */

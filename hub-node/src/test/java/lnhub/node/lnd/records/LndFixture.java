@@ -28,7 +28,12 @@ public enum LndFixture {
     /** The same node later, without its wallet: htlcs, shutdown, closing, pending, unconfirmed, taproot, unswept. */
     OBSTACLES("obstacles"),
     /** Another node, with native SQL and without its wallet: anchors-ours, static-theirs, alias-private, zero-conf. */
-    SQLITE("sqlite");
+    SQLITE("sqlite"),
+    /**
+     * lnd 0.21.2 as {@code InteropBusyImportIT} leaves it, with its wallet. The channels have their peers' names.
+     * blocks.txt in the folder is its chain.
+     */
+    BUSY("busy");
 
     private final String folder;
 
@@ -81,7 +86,7 @@ public enum LndFixture {
 
     public LndChannel channel(LndNode node, String name) throws IOException {
         String channelPoint = channelPoint(name);
-        return node.channels().stream().filter(channel -> channel.channelPoint().equals(channelPoint)).findFirst()
+        return node.all().stream().filter(channel -> channel.channelPoint().equals(channelPoint)).findFirst()
                 .orElseThrow();
     }
 

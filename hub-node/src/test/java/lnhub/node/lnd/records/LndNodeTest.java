@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import lnhub.node.lnd.records.LndChannel.Commit;
 import lnhub.node.lnd.records.LndChannel.Config;
 import lnhub.node.lnd.records.LndChannel.Key;
-import lnhub.node.lnd.records.LndNode.LastBlock;
+import lnhub.node.lnd.records.LndWallet.LastBlock;
 import lnhub.node.lnd.store.LndDatabase;
 import lnhub.node.lnd.store.LndFolder;
 import lnhub.protocol.claims.ChainTransaction;
@@ -58,10 +58,10 @@ class LndNodeTest {
     void theWalletTellsTheLastBlockAndTheUsedAddresses() throws IOException {
         LndNode node = read(LndFixture.AT_REST);
         JsonNode info = LndFixture.AT_REST.json("getinfo");
-        assertThat(node.lastBlock()).contains(new LastBlock(info.get("block_height").asInt(),
+        assertThat(node.wallet().lastBlock()).contains(new LastBlock(info.get("block_height").asInt(),
                 Instant.ofEpochSecond(info.get("best_header_timestamp").asLong())));
-        assertThat(node.usedAddresses()).isEqualTo(4);
-        assertThat(node.nextKeyIndexes()).containsEntry(99, 0).containsEntry(42069, 0);
+        assertThat(node.wallet().usedAddresses()).isEqualTo(4);
+        assertThat(node.wallet().nextKeyIndexes()).containsEntry(99, 0).containsEntry(42069, 0);
     }
 
     @ParameterizedTest
@@ -192,7 +192,7 @@ class LndNodeTest {
     /** Before lnd's migration 10 the graph is in the key-value table, where this fixture has none. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        UPDATE migration_tracker SET version = 19 WHERE version = 18 | (db.use-native-sql) have version 19
+        UPDATE migration_tracker SET version = 22 WHERE version = 18 | (db.use-native-sql) have version 22
         DELETE FROM migration_tracker WHERE version > 9              | source in graph-node
         DROP TABLE migration_tracker                                 | source in graph-node
         DELETE FROM graph_source_nodes                               | graph_source_nodes

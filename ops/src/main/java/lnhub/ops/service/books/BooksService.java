@@ -18,9 +18,12 @@ import lnhub.ops.hubrpc.CheckBooksRequest;
 import lnhub.ops.hubrpc.CheckBooksResponse;
 import lnhub.ops.hubrpc.ExportBooksRequest;
 import lnhub.ops.hubrpc.ExportBooksResponse;
+import lnhub.ops.hubrpc.MarkImportRequest;
+import lnhub.ops.hubrpc.MarkImportResponse;
 import lnhub.ops.routerrpc.DeleteForwardingHistoryRequest;
 import lnhub.ops.routerrpc.DeleteForwardingHistoryResponse;
 import lnhub.ops.routerrpc.RouterGrpc;
+import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.TimeSpan;
 
 /** The books, and the deletion of old forwards from the history. */
@@ -28,12 +31,15 @@ public record BooksService(BookCalls books) implements RpcService {
     private static final LocalDate LAST_DAY = LocalDate.of(9999, 12, 31);
     /** A page is named by its first millisecond, plus this bit for {@link BookCalls.Page#summed}. */
     private static final long SUMMED = 1L << 52;
+    /** 100,000 vbytes at the highest feerate that bitcoind accepts. */
+    private static final long MOST_FEE_SAT = 1_000_000_000;
 
     @Override
     public void register(Rpcs rpcs) {
         rpcs.unary(BooksGrpc.getBooksReportMethod(), this::booksReport);
         rpcs.unary(BooksGrpc.getExportBooksMethod(), this::exportBooks);
         rpcs.unary(BooksGrpc.getCheckBooksMethod(), this::checkBooks);
+        rpcs.unary(BooksGrpc.getMarkImportMethod(), this::markImport);
         rpcs.unary(RouterGrpc.getDeleteForwardingHistoryMethod(), this::deleteForwardingHistory);
     }
 
@@ -63,6 +69,12 @@ public record BooksService(BookCalls books) implements RpcService {
 
     private CompletionStage<CheckBooksResponse> checkBooks(CheckBooksRequest request) {
         return books.check().thenApply(check -> new BookMessages(check.names()).check(check));
+    }
+
+    private CompletionStage<MarkImportResponse> markImport(MarkImportRequest request) {
+        Refusals.within("fee_sat", request.getFeeSat(), 0, MOST_FEE_SAT);
+        return books.markImport(Refusals.read("txid", request.getTxid(), Bytes32::fromHex).reversed(),
+                request.getFeeSat()).thenApply(_ -> MarkImportResponse.getDefaultInstance());
     }
 
     private static long midnightMs(LocalDate date) {

@@ -32,8 +32,12 @@ final class ForwardingMessages {
 
     static ForwardingEvent forward(HistoryQueries.Forward forward, Map<ShortChannelId, String> aliases) {
         ForwardingHistory.Forward row = forward.row();
-        return ForwardingEvent.newBuilder().setTimestamp(row.resolvedMs() / 1000)
-                .setTimestampNs(row.resolvedMs() * NANOS_PER_MS).setIncomingHtlcId(row.incomingHtlc())
+        ForwardingEvent.Builder event = ForwardingEvent.newBuilder();
+        // A forward from lnd's history may have none.
+        if (row.incomingHtlc() >= 0) {
+            event.setIncomingHtlcId(row.incomingHtlc());
+        }
+        return event.setTimestamp(row.resolvedMs() / 1000).setTimestampNs(row.resolvedMs() * NANOS_PER_MS)
                 .setChanIdIn(forward.incoming().value()).setChanIdOut(forward.outgoing().value())
                 .setPeerAliasIn(aliases.getOrDefault(forward.incoming(), ""))
                 .setPeerAliasOut(aliases.getOrDefault(forward.outgoing(), ""))

@@ -117,7 +117,8 @@ public final class Enforcement {
     private boolean isPeersTimeout(List<Bytes> witness, Optional<ChainFacts.Created> created) {
         return state.spend().filter(kind -> !(kind instanceof FundingSpend.Ours)).isPresent()
                 && witness.size() == PREIMAGE_WITNESS_ITEMS
-                && created.filter(to -> !to.scriptPubkey().equals(state.funded().params().closeScript())).isPresent();
+                && created.filter(to -> new TransactionOutput(to.amountSat(), to.scriptPubkey()).isP2wsh()
+                        && !to.scriptPubkey().equals(state.funded().params().closeScript())).isPresent();
     }
 
     /** Only what an HTLC transaction could pay to is remembered: the rest of it is its maker's and may be long. */

@@ -26,12 +26,16 @@ record IncomingOnion(PeeledOnion peeled, PayloadResult result, Optional<PublicKe
     private static final ShortChannelId NO_CHANNEL = new ShortChannelId(0);
 
     static IncomingOnion of(Htlc.Received htlc, PeeledOnion peeled, Context context) {
+        return of(htlc, peeled, context.nodeKey(), context.relay());
+    }
+
+    static IncomingOnion of(Htlc.Received htlc, PeeledOnion peeled, Context.NodeKey nodeKey, Relay relay) {
         PayloadResult result = htlc.pathKey().isPresent() ? new PayloadResult.Blinded()
                 : HopPayload.decode(peeled.payload(), peeled.last());
         IncomingOnion plain = new IncomingOnion(peeled, result, Optional.empty(), 0);
         return result instanceof PayloadResult.Blinded ? BlindedPayload
-                .read(peeled, htlc.amountMsat(), htlc.cltvExpiry(), htlc.pathKey(), context.nodeKey())
-                .map(blinded -> unblinded(peeled, blinded, context.relay())).orElse(plain) : plain;
+                .read(peeled, htlc.amountMsat(), htlc.cltvExpiry(), htlc.pathKey(), nodeKey)
+                .map(blinded -> unblinded(peeled, blinded, relay)).orElse(plain) : plain;
     }
 
     /** For an HTLC that was looked at before; empty if its onion cannot be peeled. */
