@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -206,6 +207,34 @@ class LndNodeTest {
         }
         try (LndDatabase database = LndDatabase.read(LndFolder.of(folder, Optional.empty(), Optional.empty()))) {
             assertThatIOException().isThrownBy(() -> LndNode.read(database, "regtest")).withMessageContaining(error);
+        }
+    }
+
+    /** lnd 0.22's wallet, with only the columns that are read. Of three outputs one is spent, and one unconfirmed. */
+    @Test
+    void aWalletInNativeSqlIsRead() throws IOException, SQLException {
+        Path chain = Files.createDirectories(LndFixture.SQLITE.unpack(folder).resolve("data/chain/bitcoin/regtest"));
+        try (Connection sql = DriverManager.getConnection("jdbc:sqlite:" + chain.resolve("wallet.sqlite"));
+                Statement statement = sql.createStatement()) {
+            for (String table : List.of("wallet_sync_states(wallet_id, synced_height) = (1, 120)",
+                    "wallet_blocks(wallet_id, block_height, block_timestamp) = (1, 119, 600), (1, 120, 1200)",
+                    "key_scopes(id, purpose, coin_type) = (1, 84, 0), (2, 1017, 1)",
+                    "accounts(scope_id, account_number, next_external_index, next_internal_index)"
+                            + " = (1, 0, 3, 7), (2, 99, 5, 0)",
+                    "transactions(id, wallet_id, tx_hash, block_height) = (1, 1, 'a', 100), (2, 1, 'b', 110),"
+                            + " (3, 1, 'c', NULL)",
+                    "utxos(tx_id, output_index, amount) = (1, 0, 900), (2, 0, 800), (3, 0, 700)",
+                    "tx_inputs(wallet_id, tx_id, prev_tx_hash, prev_output_index) = (1, 2, 'a', 0)")) {
+                statement.execute("CREATE TABLE " + table.split(" = ")[0]);
+                statement.execute("INSERT INTO " + table.replace(" = ", " VALUES "));
+            }
+        }
+        try (LndDatabase database = LndDatabase.read(LndFolder.of(folder, Optional.empty(), Optional.empty()))) {
+            LndWallet wallet = LndNode.read(database, "regtest").wallet();
+            assertThat(wallet.lastBlock()).contains(new LastBlock(120, Instant.ofEpochSecond(1_200)));
+            assertThat(wallet.usedAddresses()).isEqualTo(7);
+            assertThat(wallet.nextKeyIndexes()).containsEntry(99, 5);
+            assertThat(wallet.confirmedSat()).hasValue(800);
         }
     }
 
