@@ -14,8 +14,10 @@ import lnhub.actors.rpc.AliasQueries;
 import lnhub.actors.rpc.BackupCalls;
 import lnhub.actors.rpc.BlockQueries;
 import lnhub.actors.rpc.ChainNotifier;
+import lnhub.actors.rpc.ChannelLives;
 import lnhub.actors.rpc.ChannelQueries;
 import lnhub.actors.rpc.CloseCalls;
+import lnhub.actors.rpc.DeadProcesses;
 import lnhub.actors.rpc.FeeBumps;
 import lnhub.actors.rpc.GraphQueries;
 import lnhub.actors.rpc.HistoryQueries;
@@ -109,13 +111,15 @@ final class ApiAssembly implements AutoCloseable {
 
         metrics = new HubMetrics(new MetricSources(figures::now, figures::claims, feerates::minimum,
                 wallet::balance, members::list, towers::stats, process.databaseChecks(), actors.remoteSigner()));
+        ChannelLives lives = new ChannelLives(node);
         PageSources page = new PageSources(new PageSources.Node(nodeQueries::info, members::list, wallet::balance,
-                channels::open, channels::pending, towers::stats, actors.remoteSigner(),
-                node.channels().all().reputations()),
-                new PageSources.Graph(aliases::peerAliases, policies::feeRates, graph::channel),
+                channels::live, towers::stats, actors.remoteSigner(),
+                node.channels().all().reputations(), new DeadProcesses(node)::addresses),
+                new PageSources.Graph(aliases::peerAliases, aliases::alias, policies::feeRates, graph::channel),
                 new PageSources.Forwards(history::htlcs, history::latest, history::failures),
                 new PageSources.Books(books::report, books::totalsSince, books::days),
-                new PageSources.Fees(fees::overview, fees::samples));
+                new PageSources.Fees(fees::overview, fees::samples),
+                new PageSources.Lives(lives::of, lives::formerIds, lives::breaches));
         ToolKeys toolKeys = new ToolKeys(actors.keys());
         rpcs = Rpcs.of(new StateService(),
                 new NodeService(nodeQueries, members, metrics, process, node.stop()::get),

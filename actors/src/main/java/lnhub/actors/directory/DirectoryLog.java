@@ -44,6 +44,7 @@ import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
+import lnhub.protocol.units.VisibleText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -199,6 +200,9 @@ public final class DirectoryLog extends AbstractBehavior<DirectoryLog.Message> {
             tables.closings().put(closing(change, params, id, kind.get(),
                     ClosingTransactions.known(live).orElse(Bytes32.ZEROES), 0,
                     settledSat(change.ref(), live, kind.get()), false));
+        }
+        if (live instanceof OnChain closing && !live.funded().awaitsFunding() && closing.ownCause().isPresent()) {
+            tables.closings().putCause(change.ref().toHex(), VisibleText.escape(closing.ownCause().get()));
         }
         if (!live.funded().awaitsFunding()) {
             tables.books().channels().put(ChannelAccount.of(live, keys.apply(change.ref())), change.revision(),

@@ -195,7 +195,10 @@ public final class ForwardCounts {
                 began.remove(place(funded, htlcId));
                 Reason reason = reason(htlc, settlement);
                 failures.computeIfAbsent(reason.failure(), first -> new LongAdder()).increment();
-                unstored.merge(reason, 1L, Long::sum);
+                // A payment to this node is no forward.
+                if (!reason.failure().equals(NO_SUCH_PAYMENT)) {
+                    unstored.merge(reason, 1L, Long::sum);
+                }
                 reason.wanted().map(carried::of).orElse(carried.others()).failed(reason.failure().fault());
             });
         }

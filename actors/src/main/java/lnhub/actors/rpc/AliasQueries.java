@@ -2,9 +2,11 @@ package lnhub.actors.rpc;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import lnhub.actors.forward.NodeChannel;
 import lnhub.actors.services.ApiServices;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.units.VisibleText;
 import lnhub.routing.graph.Graph;
@@ -23,5 +25,9 @@ public record AliasQueries(ApiServices services) {
                     .ifPresent(told -> aliases.put(channel, VisibleText.alias(told.alias())));
         }
         return aliases;
+    }
+
+    public Optional<String> alias(PublicKey node) {
+        return services.graph().node(node).flatMap(Node::announcement).map(told -> VisibleText.alias(told.alias()));
     }
 }

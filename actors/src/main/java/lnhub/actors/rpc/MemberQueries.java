@@ -119,7 +119,7 @@ public record MemberQueries(ApiServices services) {
         return able.isEmpty() ? up : able;
     }
 
-    private static String hostPort(Address address) {
+    static String hostPort(Address address) {
         return address.getHost().orElse("") + ":" + address.getPort().orElse(0);
     }
 

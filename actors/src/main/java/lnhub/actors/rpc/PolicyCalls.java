@@ -28,6 +28,7 @@ import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.ChannelUpdate;
 import lnhub.routing.forward.ForwardLimits;
+import lnhub.routing.forward.InboundFee;
 import lnhub.routing.forward.RelayPolicy;
 import lnhub.routing.graph.Direction;
 
@@ -46,7 +47,7 @@ public record PolicyCalls(ApiServices services) {
      * @param theirsPpm empty until the peer has announced it
      * @param pinned whether the fee engine leaves ours alone
      */
-    public record FeeRates(long oursPpm, OptionalLong theirsPpm, boolean pinned) {
+    public record FeeRates(long oursPpm, OptionalLong theirsPpm, boolean pinned, InboundFee inbound) {
     }
 
     /**
@@ -191,7 +192,7 @@ public record PolicyCalls(ApiServices services) {
                 channel.policy().feeProportionalMillionths(),
                 services.gossip().peerUpdate(channel.shortChannelId()).stream()
                         .mapToLong(ChannelUpdate::feeProportionalMillionths).findFirst(),
-                all.isPinned(channel.ref()))));
+                all.isPinned(channel.ref()), channel.policy().inbound())));
         return rates;
     }
 

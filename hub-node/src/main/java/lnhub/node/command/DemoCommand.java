@@ -41,6 +41,10 @@ final class DemoCommand implements Callable<Integer> {
 
     @Option(names = "--stay", description = "leave the nodes up until SIGTERM")
     private boolean stay;
+    @Option(names = "--live", description = "keep the channels open and payments flowing until SIGTERM, and print a"
+            + " link to the status page")
+    private boolean live;
+
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "show this help")
     private boolean help;
 
@@ -52,8 +56,8 @@ final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return new Demo(nodes, bitcoind ? bitcoinds : chains, Hub.class, spec.commandLine().getOut()).run(options())
-                ? 0 : 1;
+        Demo demo = new Demo(nodes, bitcoind ? bitcoinds : chains, Hub.class, spec.commandLine().getOut());
+        return (live ? demo.live(options()) : demo.run(options())) ? 0 : 1;
     }
 
     private DemoOptions options() {

@@ -67,10 +67,13 @@ public final class Checkup {
     public synchronized List<Finding> findings(Facts facts) {
         List<Finding> findings = new ArrayList<>();
         databaseChecks.get().stream().filter(DatabaseCheck::failed).forEach(check ->
-                findings.add(new Finding(true, "The database is unsafe: " + check.problem(), check.remedy())));
-        signer.ifPresent(remote -> findings.addAll(SignerCheckup.findings(remote, clock.instant())));
+                findings.add(new Finding(true, "The database is unsafe: " + check.problem(), check.remedy()).headed()));
+        List<Finding> ofSigner = signer.map(remote -> SignerCheckup.findings(remote, clock.instant()))
+                .orElse(List.of());
+        ofSigner.forEach(finding -> findings.add(finding.headed(ofSigner.getFirst().what())));
         misreadSettings.stream().distinct().forEach(fault -> findings.add(new Finding(true,
-                "A setting is wrong: " + fault + ".", "Correct it, and restart the hub.")));
+                "A setting is wrong: " + fault + ".", "Correct it, and restart the hub.")
+                .headed("A setting is wrong.")));
         facts.info().ifPresent(info -> chain(info, findings));
         facts.members().forEach(member -> process(member, findings));
         claims(facts, findings);
@@ -92,9 +95,14 @@ public final class Checkup {
         long since = behindSince.orElseGet(nanoTime::getAsLong);
         behindSince = Optional.of(since);
         if (nanoTime.getAsLong() - since >= BEHIND_NANOS) {
-            findings.add(new Finding(true, "The hub has not heard of the latest blocks.",
+            findings.add(new Finding(true, "The hub is not synced to chain.",
                     "See whether bitcoind runs, answers and has peers; the hub catches up by itself."));
         }
+    }
+
+    public static Finding deadProcess(String address) {
+        return new Finding(true, "Process " + address + " has died.",
+                "The others have taken its channels over. Start it again, and see its log.");
     }
 
     private static void process(NodeMember member, List<Finding> findings) {
@@ -118,7 +126,7 @@ public final class Checkup {
         if (!waiting.isEmpty()) {
             int deadline = waiting.stream().mapToInt(claim -> claim.deadline().orElseThrow()).min().orElseThrow();
             findings.add(new Finding(true, sat(waiting.stream().mapToLong(PendingClaim::amountSat).sum())
-                    + " on chain are not taken yet: the wallet has no coin for the fee.",
+                    + " on chain are not swept yet: the wallet has no UTXO for the fee.",
                     "Send some to an address of \"hub newaddress\". From block " + deadline
                             + " on a peer may take them."));
         }
@@ -127,7 +135,7 @@ public final class Checkup {
     private static void wallet(WalletBalance wallet, List<Finding> findings) {
         long lacking = wallet.feeReserveSat() - wallet.confirmedSat() - wallet.unconfirmedSat();
         if (lacking > 0) {
-            findings.add(new Finding(true, "The wallet has too little for the fees of closing channels by force.",
+            findings.add(new Finding(true, "The wallet is below the anchor reserve.",
                     "Send " + sat(lacking) + " to an address of \"hub newaddress\"."));
         } else if (lacking + wallet.uncountedSat() > 0) {
             findings.add(new Finding(true, "The wallet's UTXOs are too small to pay the fees of force closes.",
@@ -165,9 +173,9 @@ public final class Checkup {
         List<Balances.InFlight> late = channels.stream().flatMap(channel -> channel.balances().htlcs().stream())
                 .filter(htlc -> !htlc.incoming() && htlc.cltvExpiry() <= facts.height() + SOON).toList();
         if (!late.isEmpty()) {
-            findings.add(new Finding(false, "A peer has not answered for a payment, and has until block "
+            findings.add(new Finding(false, "A peer holds an HTLC that expires at block "
                     + late.stream().mapToLong(Balances.InFlight::cltvExpiry).min().orElseThrow() + ".",
-                    "Then the hub closes the channel by force, and takes back what is its own."));
+                    "Then the hub force closes the channel, and claims the HTLC on chain."));
         }
     }
 

@@ -15,6 +15,7 @@ import lnhub.actors.StageFailure;
 public final class Kept<T> {
     private static final long FRESH_NANOS = 900_000_000;
     private static final long LONGEST_NANOS = 30_000_000_000L;
+    private static final long OVERDUE_NANOS = 5_000_000_000L;
     /** Of what costs the node work: a twentieth of its time at most. */
     private static final int WORK = 20;
 
@@ -66,6 +67,11 @@ public final class Kept<T> {
 
     private synchronized Optional<T> last() {
         return last;
+    }
+
+    /** Whether the last answer should have been renewed by now. It tells only right after {@link #get}. */
+    public synchronized boolean isOld() {
+        return failure.isPresent() || nanoTime.getAsLong() - dueNanos > OVERDUE_NANOS;
     }
 
     /** Why the node could not answer the last time, if it could not. */

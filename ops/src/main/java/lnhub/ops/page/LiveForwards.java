@@ -160,6 +160,7 @@ public final class LiveForwards implements Updates<HtlcEvent> {
     private void offered(HtlcEvent event) {
         offeredMs.put(Place.of(event.outgoing().orElseThrow()), event.atMs());
         Optional.ofNullable(refusals.remove(Place.of(event.incoming().orElseThrow())))
+                .filter(refusal -> refusal.outgoing().isPresent())
                 .flatMap(refusal -> second(refusal.atMs())).ifPresent(second -> second.failed--);
     }
 
@@ -177,7 +178,7 @@ public final class LiveForwards implements Updates<HtlcEvent> {
         event.outgoing().map(Place::of).ifPresent(offeredMs::remove);
         Refusal before = refusals.put(Place.of(event.incoming().orElseThrow()),
                 new Refusal(code, cause, event.incoming(), event.outgoing(), event.atMs()));
-        if (before == null) {
+        if (before == null && event.outgoing().isPresent()) {
             second(event.atMs()).ifPresent(second -> second.failed++);
         }
     }

@@ -11,7 +11,7 @@ import lnhub.actors.signer.RemoteSigner;
 import lnhub.protocol.signer.Rule;
 import lnhub.protocol.signer.SignerStatus;
 
-/** What the operator must know of a validating signer. The page has the first "The signer ..." in its first line. */
+/** What the operator must know of a validating signer. */
 final class SignerCheckup {
     private static final Duration REFUSAL_SHOWN_FOR = Duration.ofDays(1);
     /** An honest hub reaches a limit now and then, which is no reason to alarm anybody for a day. */

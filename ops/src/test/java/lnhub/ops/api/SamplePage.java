@@ -28,6 +28,8 @@ import lnhub.actors.books.BookCalls;
 import lnhub.actors.fees.FeeCalls;
 import lnhub.actors.forward.HtlcEvent;
 import lnhub.actors.forward.Reputations;
+import lnhub.actors.rpc.ChannelLives;
+import lnhub.actors.rpc.ChannelQueries;
 import lnhub.actors.rpc.ChannelView;
 import lnhub.actors.rpc.GraphQueries.Edge;
 import lnhub.actors.rpc.HistoryQueries.Failures;
@@ -93,10 +95,11 @@ public final class SamplePage {
 
     public PageSources sources() {
         return new PageSources(new PageSources.Node(now(SampleNode.info(true)), now(SampleNode.MEMBERS),
-                now(SampleNode.WALLET), now(channels), now(SampleNode.PENDING), now(SampleNode.TOWERS),
-                Optional.empty(), reputations),
+                now(SampleNode.WALLET), now(new ChannelQueries.LiveChannels(channels, SampleNode.PENDING)),
+                now(SampleNode.TOWERS), Optional.empty(), reputations, List::of),
                 graph(), forwards(), new PageSources.Books(this::report, SamplePage::totalsSince, SamplePage::days),
-                fees());
+                fees(), new PageSources.Lives(_ -> completedFuture(ChannelLives.Life.UNKNOWN), now(Map.of()),
+                        now(List.of())));
     }
 
     private static <T> Supplier<CompletionStage<T>> now(T value) {
@@ -107,9 +110,9 @@ public final class SamplePage {
         ChannelUpdate ours = new ChannelUpdate(Signature.wrap(new byte[Signature.SIZE]), Bytes32.ZEROES, SCID, 1, 1, 0,
                 80, 1, 1_000, 100, 990_000_000, Bytes.EMPTY);
         return new PageSources.Graph(ids -> ids.contains(SCID) ? Map.of(SCID, peerAlias) : Map.of(),
-                () -> IntStream.range(0, channels.size()).boxed().collect(Collectors.toMap(
+                _ -> Optional.of(peerAlias), () -> IntStream.range(0, channels.size()).boxed().collect(Collectors.toMap(
                         n -> channels.get(n).funded().routingId().orElseThrow(),
-                        n -> new FeeRates(520 + n, OptionalLong.of(2_000 - n), n % 7 == 6))),
+                        n -> new FeeRates(520 + n, OptionalLong.of(2_000 - n), n % 7 == 6, new InboundFee(0, -n)))),
                 funding -> Optional.of(new Edge(SCID, Optional.of(funding), 1_000_000, List.of(SampleNode.ID, PEER),
                         List.of(Optional.of(ours), Optional.empty()))));
     }
@@ -154,7 +157,7 @@ public final class SamplePage {
         for (int number = 0; number < channels.size() + CLOSED_CHANNELS; number++) {
             boolean closed = number >= channels.size();
             ChannelView channel = SampleNode.channel(number);
-            Account account = Account.of(new ChannelRef(Bytes32.fromHex("%064x".formatted(number + 1_000))));
+            Account account = Account.of(channel.params().ref());
             figures.put(account, new BookSums.Figures(totals(days, 1_000L * number), 1e9 * days));
             names.put(account, new BookCalls.Name(new ChannelLabel(PEER, channel.funded().routingId(),
                     channel.channelPoint(), channel.capacitySat()), closed ? "gone" : peerAlias, closed));

@@ -81,7 +81,7 @@ class CheckupTest {
                 what -> assertThat(what).contains("10.0.0.1:25520 does not answer"),
                 what -> assertThat(what).contains("waits for its database"),
                 what -> assertThat(what).startsWith("18,000 sat on chain"),
-                what -> assertThat(what).contains("too little"),
+                what -> assertThat(what).contains("below the anchor reserve"),
                 what -> assertThat(what).contains("move away"));
         assertThat(found.get(2).todo()).contains("From block 270 on");
         assertThat(found.get(3).todo()).contains("Send 5,000 sat");
@@ -91,7 +91,8 @@ class CheckupTest {
     void anUnsafeDatabaseIsTheFirstFindingForAsLongAsItLasts() {
         database = SampleNode.DATABASE;
         assertThat(findings(true, member(State.UNREACHABLE, 0, 3), List.of(), RICH)).hasSize(2).first()
-                .isEqualTo(new Finding(true, "The database is unsafe: A standby is asynchronous.", "Wait for it."));
+                .isEqualTo(new Finding(true, "The database is unsafe: A standby is asynchronous.", "Wait for it.")
+                        .headed());
         database = List.of(SampleNode.DATABASE.getFirst());
         assertThat(findings(true, member(State.UP, 0, 3), List.of(), RICH)).isEmpty();
     }

@@ -164,9 +164,9 @@ class PageInBrowserTest {
             address.createContext("/", asked -> pass(asked, server));
             String page = open(link + "&channel/" + SampleNode.SCID.value());
             assertThat(page).contains("2 things need you.", "Process 10.0.0.2:25520 does not answer.",
-                    ">596,530<", ">399,000<", ">15.4<", "Incoming, 14 days", "&lt;img src=x onerror=",
-                    "Fee rate: from 400 to 520 ppm", "Our balance: from 600,000 to 150,000 sat",
-                    "Earned by day: 325 sat in all");
+                    ">596,530<", ">399,000<", ">15<", "Routed in, 14 days", "&lt;img src=x onerror=",
+                    "Fee rate: from 400 to 520 ppm", "Local balance: from 600,000 to 150,000 sat",
+                    "Fees earned by day: 325 sat in all");
             assertThat(page).doesNotContain("<img", "data-taken");
             String[] look = page.substring(page.indexOf("data-look=\"") + 11).split("\"", 2)[0].split(" ");
             assertThat(look[1]).as("elements after ten minutes").isEqualTo(look[0]);
@@ -220,9 +220,9 @@ class PageInBrowserTest {
             });
             String told = open("frame", 30_000).replaceAll("(?s).*data-told=\"(.*?)\".*", "$1");
             assertThat(told.split("\\|")).containsExactly(
-                    width + " 25 103x1x1 596,530 1 to 25 of 1,003",
-                    width + " 25 876226x1x1 88,800,595,642 1 to 25 of 1,003",
-                    width + " 25 854301x1x1 9,253,442 26 to 50 of 1,003",
+                    width + " 25 103x1x1 596,530 1 to 25 of 1,006",
+                    width + " 25 876226x1x1 88,800,595,642 1 to 25 of 1,006",
+                    width + " 25 854301x1x1 9,253,442 26 to 50 of 1,006",
                     width + " 1 1857x1x1 614,306 1 to 1 of 1",
                     width + " 3 877103x1x1 \u2013 1 to 3 of 3");
         }

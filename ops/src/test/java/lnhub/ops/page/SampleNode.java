@@ -35,6 +35,7 @@ import lnhub.protocol.transactions.FundingOutput;
 import lnhub.protocol.transactions.OutPoint;
 import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
+import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 import lnhub.protocol.wire.Features;
 
@@ -64,7 +65,6 @@ public final class SampleNode {
             new PendingClaim(FUNDING, 7_000, 200, Optional.of(280), Optional.of(new PublishedClaim(FUNDING.txid(),
                     Bytes.EMPTY, List.of(FUNDING), List.of(), 900, 253, 199)), false, Optional.empty()));
     private static final List<Event> OPENING = TestStates.normalEvents(1);
-    private static final ChannelParams PARAMS = ((Live) TestStates.normal(1, PEER)).funded().params();
     public static final List<PendingChannel> PENDING =
             Stream.of(Stage.values()).map(state -> pending(state, CLAIMS)).toList();
 
@@ -83,22 +83,28 @@ public final class SampleNode {
     public static ChannelView channel(int number) {
         long moreMsat = number * (number == 999 ? 88_888_888_000L : 8_888_000L);
         Live state = state(new OutPoint(FUNDING.txid(), FUNDING.index() + number), 1_000_000 + 2 * moreMsat / 1000,
-                ShortChannelId.of(SCID.blockHeight() + 877 * number, 1, 1));
-        return new ChannelView(new ShownChannel(PARAMS.ref(), state, number % 5 != 4, 1, 9_000_000_000L,
-                8_000_000_000L), new Balances(600_000_001 + moreMsat, 399_000_000 + moreMsat, 2_810, 660, 1_124, 2_500,
+                ShortChannelId.of(SCID.blockHeight() + 877 * number, 1, 1), number + 1);
+        return new ChannelView(new ShownChannel(state.funded().params().ref(), state, number % 5 != 4, 1,
+                9_000_000_000L, 8_000_000_000L),
+                new Balances(600_000_001 + moreMsat, 399_000_000 + moreMsat, 2_810, 660, 1_124, 2_500,
                 List.of(new Balances.InFlight(false, 3, 999_999, HASH, 200, true, Optional.empty())), 7, 5_000, 6_000,
                 0), Map.of());
     }
 
     public static PendingChannel pending(Stage stage, List<PendingClaim> claims) {
-        Live state = state(FUNDING, 50_000, SCID);
+        Live state = state(new OutPoint(HASH, stage.ordinal()), 50_000, ShortChannelId.of(90, 1, stage.ordinal()),
+                20_000 + stage.ordinal());
         return new PendingChannel(stage, state, Balances.of(state), new OnChainBalances(30_000, 0, 0, List.of()),
                 Optional.empty(), claims, Optional.empty());
     }
 
-    private static Live state(OutPoint funding, long capacitySat, ShortChannelId id) {
+    private static Live state(OutPoint funding, long capacitySat, ShortChannelId id, int number) {
+        ChannelParams like = ((Live) TestStates.normal(1, PEER)).funded().params();
+        ChannelParams params = new ChannelParams(new ChannelRef(Bytes32.fromHex("%064x".formatted(number))),
+                like.channelId(), ID, PEER, true, true, like.format(), like.local(), like.remote(), like.minimumDepth(),
+                true, like.closeScript());
         return (Live) ChannelState.NEW.apply(new Event.Recorded(List.of(
-                new Event.FundingCreatedSent(PARAMS, new FundingOutput(funding, capacitySat, ID, PEER),
+                new Event.FundingCreatedSent(params, new FundingOutput(funding, capacitySat, ID, PEER),
                         new Event.Opened(capacitySat * 1000, 0, 2_500, PEER, 100), Bytes.fromHex("02")),
                 OPENING.get(1), new Event.FundingConfirmed(id), OPENING.getLast())));
     }

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,8 @@ public final class BookChannels {
             + "short_channel_id BIGINT, capacity_sat BIGINT, ended BOOLEAN, "
             + "remainder_kind VARCHAR(32), remainder_height INTEGER, remainder_msat BIGINT, limbo_msat BIGINT, "
             + "at_ms BIGINT", "channel");
+    private static final Table FORMER_IDS = Table.of("book_former_id", "channel VARBINARY(32), short_channel_id BIGINT",
+            "channel", "short_channel_id");
 
     private final DataSource dataSource;
 
@@ -64,10 +67,12 @@ public final class BookChannels {
     /** Replaces what is stored, unless that has a newer revision. */
     public void put(ChannelAccount account, long revision, boolean ended, Now now) throws SQLException {
         byte[] channel = account.ref().value().unsafeArray();
-        if (!ended && summaries("WHERE channel = ? AND ended = FALSE", channel).values().stream()
-                .anyMatch(stored -> stored.has(account))) {
+        Collection<Summary> before = summaries("WHERE channel = ? AND ended = FALSE", channel).values();
+        if (!ended && before.stream().anyMatch(stored -> stored.has(account))) {
             return;
         }
+        Optional<ShortChannelId> formerId = before.stream().map(stored -> stored.label().id())
+                .filter(id -> !id.equals(account.label().id())).flatMap(Optional::stream).findFirst();
         Optional<Remainder> remainder = account.remainder();
         int height = remainder.map(Remainder::height).orElse(0);
         Sql.transaction(dataSource, connection -> {
@@ -75,6 +80,9 @@ public final class BookChannels {
                             + "AND remainder_height = ? AND remainder_height > 0", row -> row.getLong(1), channel,
                     height).stream().findFirst().orElse(now.timeOf(height));
             if (put(connection, account, revision, ended, atMs)) {
+                if (formerId.isPresent()) {
+                    Sql.insertIfAbsent(connection, FORMER_IDS, channel, formerId.get().value());
+                }
                 BookMovements.replace(connection, account, now::timeOf);
                 BookHtlcs.put(connection, account.ref(), remainder.map(Remainder::htlcs).orElse(List.of()));
                 BookBacklog.add(connection, BookSource.Kind.CHANNEL, account.ref().value());
@@ -108,6 +116,14 @@ public final class BookChannels {
 
     public Map<ChannelRef, Summary> all() throws SQLException {
         return summaries("");
+    }
+
+    /** Of the channels whose id has changed, the lowest first. */
+    public Map<ChannelRef, List<ShortChannelId>> formerIds() throws SQLException {
+        return Sql.query(dataSource, "SELECT channel, short_channel_id FROM book_former_id ORDER BY short_channel_id",
+                row -> Map.entry(new ChannelRef(Bytes32.wrap(row.getBytes(1))), new ShortChannelId(row.getLong(2))))
+                .stream().collect(Collectors.groupingBy(Map.Entry::getKey,
+                        Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
     private Map<ChannelRef, Summary> summaries(String which, Object... parameters) throws SQLException {

@@ -99,6 +99,11 @@ public final class BookEntries {
                 entry.htlc().map(HtlcName::number).orElse(null));
     }
 
+    public List<Entry> of(BookSource source) throws SQLException {
+        return Sql.query(dataSource, SELECT + "WHERE source_kind = ? AND source = ? ORDER BY line", BookEntries::read,
+                source.kind().number(), source.id().unsafeArray());
+    }
+
     /** In the order of their time, from {@code fromMs} inclusive to {@code toMs} exclusive. */
     public List<Entry> between(long fromMs, long toMs) throws SQLException {
         return Sql.query(dataSource, SELECT + "WHERE at_ms >= ? AND at_ms < ? "

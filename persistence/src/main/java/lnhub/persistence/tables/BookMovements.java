@@ -40,6 +40,12 @@ public final class BookMovements {
                 BookMovements::read, txid.unsafeArray());
     }
 
+    /** In the order of their blocks. */
+    public List<Movement> of(ChannelRef channel) throws SQLException {
+        return Sql.query(dataSource, SELECT + "channel = ? ORDER BY height, txid", row -> read(row).movement(),
+                channel.value().unsafeArray());
+    }
+
     /** The transactions whose movements change are booked again. */
     static void replace(Connection connection, ChannelAccount account, IntToLongFunction timeOfHeight)
             throws SQLException {

@@ -21,6 +21,8 @@ public final class ChannelClosings {
             + "capacity_sat BIGINT, initiator BOOLEAN, kind VARCHAR(64), txid VARBINARY(32), height INTEGER, "
             + "settled_sat BIGINT, ended BOOLEAN, local_shutdown_first BOOLEAN, resolutions VARCHAR", "entity_id");
     private static final String COLUMNS = TABLE.list();
+    private static final Table CAUSES = Table.of("channel_close_cause", "entity_id VARCHAR(255), cause VARCHAR",
+            "entity_id");
 
     /**
      * A channel's end.
@@ -63,6 +65,23 @@ public final class ChannelClosings {
                 closing.initiator(), closing.kind(), closing.txid().unsafeArray(), closing.height(),
                 closing.settledSat(), closing.ended(), closing.localShutdownFirst().orElse(null),
                 ResolutionLines.write(closing.resolutions())));
+    }
+
+    /** The first one stays. */
+    public void putCause(String entityId, String cause) throws SQLException {
+        Sql.transaction(dataSource, connection -> Sql.insertIfAbsent(connection, CAUSES, entityId, cause));
+    }
+
+    public Optional<String> cause(String entityId) throws SQLException {
+        return Sql.query(dataSource, "SELECT cause FROM channel_close_cause WHERE entity_id = ?",
+                row -> row.getString(1), entityId).stream().findFirst();
+    }
+
+    /** The latest that have ended in this way from a block on. Reads the table. */
+    public List<Closing> endedSince(String kind, int height, int limit) throws SQLException {
+        return Sql.query(dataSource, "SELECT " + COLUMNS + " FROM channel_closing WHERE ended = TRUE AND kind = ? "
+                + "AND height >= ? ORDER BY height DESC FETCH FIRST ? ROWS ONLY", ChannelClosings::read, kind, height,
+                limit);
     }
 
     public Optional<Closing> get(String entityId) throws SQLException {

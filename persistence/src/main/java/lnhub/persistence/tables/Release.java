@@ -21,7 +21,7 @@ public record Release(int clusterVersion, List<String> migrations) {
             "030-disabled.sql", "031-resolutions.sql", "032-lnd-import.sql", "033-books.sql",
             "034-offers-addresses.sql", "035-towers.sql", "036-tower-turns.sql", "037-book-peers.sql",
             "038-fee-refusals.sql", "039-key-families.sql", "040-reject-htlc.sql", "041-reputation.sql",
-            "042-book-imports.sql"));
+            "042-book-imports.sql", "043-channel-history.sql"));
 
     /** The lowest committed version at which it runs beside other processes: it writes only one older format. */
     public int oldestClusterVersion() {

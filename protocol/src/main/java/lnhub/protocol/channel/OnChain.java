@@ -30,12 +30,19 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
     public static final String REPEATED = "a reorganisation removed its close, which is published again";
     /** The reason of a force close that the operator has asked for. Journals have these words too. */
     public static final String BY_OPERATOR = "the operator asked for it";
+    private static final String SPENT_BY = "the funding output was spent by ";
 
     /** Nothing has spent the funding output yet. */
     static OnChain published(Live state, Event.ForceCloseStarted started) {
         OnChain before = state instanceof OnChain onChain ? onChain : begun(state, Optional.empty(), "", false);
         return new OnChain(before.funded, Optional.of(started.transaction()), started.reason(), false,
                 ChainFacts.NONE, before.resolved, before.failed, List.of());
+    }
+
+    /** Why we have force closed it, if we have. It may quote the peer. */
+    public Optional<String> ownCause() {
+        return Optional.of(reason).filter(text -> !text.isEmpty() && !text.equals(REPEATED)
+                && !text.startsWith(SPENT_BY));
     }
 
     /** None once a block has a close. */
@@ -52,7 +59,7 @@ public record OnChain(Funded funded, Optional<Bytes> transaction, String reason,
 
     /** @param transaction what was ours to publish, if anything */
     static OnChain spent(Live state, Optional<Bytes> transaction, boolean lost, Event.FundingSpent spent) {
-        return begun(state, transaction, "the funding output was spent by " + spent.txid().reversed(), lost)
+        return begun(state, transaction, SPENT_BY + spent.txid().reversed(), lost)
                 .spent(spent);
     }
 

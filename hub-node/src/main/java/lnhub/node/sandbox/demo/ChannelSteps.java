@@ -32,7 +32,7 @@ final class ChannelSteps {
     /** After which a close is final. */
     private static final int BURIED_BLOCKS = 6;
     /** Pays to the hash of nothing that anybody knows: rewards that no node is to get. */
-    private static final String NOBODY =
+    static final String NOBODY =
             SegwitAddress.fromHash(BitcoinNetwork.REGTEST, new byte[20]).toBech32();
 
     private final Story story;

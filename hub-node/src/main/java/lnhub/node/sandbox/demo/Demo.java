@@ -15,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.random.RandomGenerator;
 import lnhub.node.NodeFile;
 import lnhub.node.RunningNode;
 import lnhub.node.sandbox.processes.Await;
@@ -48,8 +49,17 @@ public final class Demo {
         return run(options, Optional.empty());
     }
 
+    /** Opens the channels, and then pays through the hub until a signal comes. */
+    public boolean live(DemoOptions options) throws Exception {
+        return run(options, Optional.empty(), true);
+    }
+
     /** @param cluster of the hub's processes, if it is to be one */
     public boolean run(DemoOptions options, Optional<DemoCluster> cluster) throws Exception {
+        return run(options, cluster, false);
+    }
+
+    private boolean run(DemoOptions options, Optional<DemoCluster> cluster, boolean live) throws Exception {
         Path folder = Files.createTempDirectory("hub-demo-");
         Story story = new Story(out, Story.onTerminal());
         story.say("A private chain and four nodes: alice, the hub in the middle" + cluster.map(wanted ->
@@ -67,7 +77,16 @@ public final class Demo {
             if (options.stay() && !options.json()) {
                 story.say("Watch the hub in a browser, now and when the story is over: " + network.page());
             }
-            Report report = new DemoSteps(story, network, chain, options, new Await(PATIENCE_SECONDS)).tell();
+            DemoSteps steps = new DemoSteps(story, network, chain, options, new Await(PATIENCE_SECONDS));
+            if (live) {
+                RandomGenerator random = steps.begin().random();
+                staying = true;
+                tellWhoStays(story, network, chain, options);
+                new Traffic(network, chain, random).runUntil(leave);
+                held = true;
+                return true;
+            }
+            Report report = steps.tell();
             held = report.held();
             conclude(story, report, options);
             if (options.stay()) {

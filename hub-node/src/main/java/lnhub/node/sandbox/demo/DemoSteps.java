@@ -45,7 +45,12 @@ final class DemoSteps {
         this.hub = network.node("hub");
     }
 
-    Report tell() throws IOException, InterruptedException, TimeoutException {
+    /** @param openedMsat each node's balance before any payment */
+    record Begun(Map<String, Long> openedMsat, RandomGenerator random) {
+    }
+
+    /** Until the channels are open, and have funds on both sides. */
+    Begun begin() throws IOException, InterruptedException, TimeoutException {
         onChain.fund();
         network.awaitSettled();
         onChain.connect();
@@ -53,8 +58,13 @@ final class DemoSteps {
         Map<String, Long> opened = Conservation.localMsat(atRest());
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(options.seed());
         firstPayments(new Payer(network, random));
-        Measured measured = flood(new Payer(network, random), random);
-        List<ChannelEnd> ends = balances(opened);
+        return new Begun(opened, random);
+    }
+
+    Report tell() throws IOException, InterruptedException, TimeoutException {
+        Begun begun = begin();
+        Measured measured = flood(new Payer(network, begun.random()), begun.random());
+        List<ChannelEnd> ends = balances(begun.openedMsat());
         List<Conservation.Forward> history = history();
         wrong.addAll(Conservation.history(history, outcomes));
         network.awaitSettled();

@@ -3,22 +3,24 @@ package lnhub.ops.service.page;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lnhub.actors.api.Refused;
 import lnhub.actors.chain.WalletBalance;
 import lnhub.actors.directory.NodeMember;
-import lnhub.actors.rpc.ChannelView;
+import lnhub.actors.rpc.ChannelQueries.LiveChannels;
 import lnhub.actors.rpc.HistoryQueries.Failures;
 import lnhub.actors.rpc.HistoryQueries.Forward;
 import lnhub.actors.rpc.NodeInfo;
-import lnhub.actors.rpc.PendingChannel;
 import lnhub.actors.services.Refusals;
 import lnhub.actors.tower.TowerCalls;
 import lnhub.ops.api.ProcessControl;
@@ -34,12 +36,18 @@ import lnhub.ops.hubrpc.PageGrpc;
 import lnhub.ops.hubrpc.StoryRequest;
 import lnhub.ops.hubrpc.StoryResponse;
 import lnhub.ops.page.Checkup;
+import lnhub.ops.page.CloseCheckup;
 import lnhub.ops.page.Earned;
+import lnhub.ops.page.Finding;
 import lnhub.ops.page.Kept;
 import lnhub.ops.page.LiveForwards;
+import lnhub.ops.page.PeerNames;
 import lnhub.ops.service.books.BookMessages;
+import lnhub.persistence.tables.ChannelClosings.Closing;
 import lnhub.protocol.books.Account;
 import lnhub.protocol.books.Totals;
+import lnhub.protocol.units.ChannelRef;
+import lnhub.protocol.units.ShortChannelId;
 
 /**
  * What the page shows that the hub serves itself. All who look get one answer, made at most once a second; what the
@@ -59,8 +67,9 @@ public final class PageService implements RpcService {
     private final Kept<NodeInfo> info;
     private final Kept<List<NodeMember>> members;
     private final Kept<WalletBalance> wallet;
-    private final Kept<List<ChannelView>> channels;
-    private final Kept<List<PendingChannel>> pending;
+    private final Kept<LiveChannels> channels;
+    private final Kept<List<Closing>> breaches;
+    private final Kept<Map<ChannelRef, List<ShortChannelId>>> formerIds;
     /** By the number of days, 0 for all time. */
     private final Map<Integer, Kept<Earned>> earned;
     private final Kept<Profits> profits;
@@ -68,6 +77,8 @@ public final class PageService implements RpcService {
     private final Kept<List<Failures>> failed;
     private final Kept<PageFeeEngine> feeEngine;
     private final Kept<TowerCalls.Stats> towers;
+    /** Those of an overview, by the names that the page knows. */
+    private final Map<String, Kept<?>> parts;
     private final Kept<OverviewResponse> overview;
 
     /** The node's totals of {@link #PROFIT_DAYS} and of all time, and its last days. */
@@ -83,16 +94,20 @@ public final class PageService implements RpcService {
         this.members = Kept.light(sources.node().members(), System::nanoTime);
         this.wallet = Kept.light(sources.node().wallet(), System::nanoTime);
         this.channels = Kept.heavy(sources.node().channels(), System::nanoTime);
-        this.pending = Kept.heavy(sources.node().pending(), System::nanoTime);
+        this.breaches = Kept.heavy(sources.lives().breaches(), System::nanoTime);
+        this.formerIds = Kept.heavy(sources.lives().formerIds(), System::nanoTime);
         this.earned = TABLE_DAYS.stream().collect(Collectors.toMap(days -> days, days -> Kept.heavy(() -> sources
                 .books().report().apply(Optional.of(firstOf(days)).filter(_ -> days > 0), Optional.empty())
-                .thenApply(Earned::of), System::nanoTime)));
+                .thenApply(Earned::new), System::nanoTime)));
         this.profits = Kept.heavy(this::profits, System::nanoTime);
         this.forwards = Kept.light(() -> sources.forwards().latest().apply(PageRouting.FORWARDS), System::nanoTime);
         this.failed = Kept.heavy(sources.forwards().failures(), System::nanoTime);
         this.feeEngine = Kept.heavy(() -> sources.fees().overview().get()
                 .thenApply(new PageRouting(sources.graph())::feeEngine), System::nanoTime);
         this.towers = Kept.heavy(sources.node().towers(), System::nanoTime);
+        this.parts = new TreeMap<>(Map.of("node", info, "processes", members, "wallet", wallet, "channels", channels,
+                "profits", profits, "earnings", earned.get(Earned.DAYS), "forwards", forwards, "failures", failed,
+                "fee engine", feeEngine, "watchtowers", towers));
         this.overview = Kept.light(this::look, System::nanoTime);
     }
 
@@ -104,7 +119,8 @@ public final class PageService implements RpcService {
     }
 
     private CompletionStage<OverviewResponse> overview(OverviewRequest request) {
-        return overview.get(ALL_MS).thenApply(made -> made.orElseThrow(this::notYet));
+        return overview.get(ALL_MS).thenApply(made -> made.filter(_ -> !overview.isOld())
+                .orElseThrow(this::notYet));
     }
 
     private Refused notYet() {
@@ -117,22 +133,26 @@ public final class PageService implements RpcService {
         CompletableFuture<Optional<NodeInfo>> self = info.get(PATIENCE_MS);
         CompletableFuture<Optional<List<NodeMember>>> processes = members.get(PATIENCE_MS);
         CompletableFuture<Optional<WalletBalance>> balance = wallet.get(PATIENCE_MS);
-        CompletableFuture<Optional<List<ChannelView>>> open = channels.get(PATIENCE_MS);
-        CompletableFuture<Optional<List<PendingChannel>>> others = pending.get(PATIENCE_MS);
+        CompletableFuture<Optional<LiveChannels>> all = channels.get(PATIENCE_MS);
+        CompletableFuture<Optional<List<Closing>>> punished = breaches.get(PATIENCE_MS);
         CompletableFuture<Optional<Profits>> profit = profits.get(PATIENCE_MS);
         CompletableFuture<Optional<Earned>> fees = earned.get(Earned.DAYS).get(PATIENCE_MS);
         CompletableFuture<Optional<List<Forward>>> latest = forwards.get(PATIENCE_MS);
         CompletableFuture<Optional<List<Failures>>> lost = failed.get(PATIENCE_MS);
         CompletableFuture<Optional<PageFeeEngine>> engine = feeEngine.get(PATIENCE_MS);
         CompletableFuture<Optional<TowerCalls.Stats>> backlog = towers.get(PATIENCE_MS);
-        return CompletableFuture.allOf(self, processes, balance, open, others, profit, fees, latest, lost, engine,
+        return CompletableFuture.allOf(self, processes, balance, all, punished, profit, fees, latest, lost, engine,
                         backlog)
                 .thenApply(done -> {
-                    var facts = new Checkup.Facts(self.join(), processes.join().orElse(List.of()), open.join(),
-                            others.join().orElse(List.of()), balance.join(), failures(), backlog.join());
+                    var facts = new Checkup.Facts(self.join(), processes.join().orElse(List.of()),
+                            all.join().map(LiveChannels::open), all.join().map(LiveChannels::pending).orElse(List.of()),
+                            balance.join(), failures(), backlog.join());
+                    PageChannels rows = PageChannels.of(fees.join().orElse(Earned.NOTHING), sources.graph());
                     PageRouting routing = new PageRouting(sources.graph());
-                    OverviewResponse.Builder message = PageMessages.overview(facts, checkup.findings(facts), seen,
-                                    fees.join().orElse(Earned.NOTHING), sources.graph()).setAtMs(clock.millis())
+                    List<String> old = parts.keySet().stream().filter(name -> parts.get(name).isOld()).toList();
+                    OverviewResponse.Builder message = PageMessages.overview(facts,
+                                    findings(facts, punished.join().orElse(List.of()), rows.names(), old), seen, rows)
+                            .setAtMs(clock.millis()).addAllOld(old)
                             .addAllForwards(routing.forwards(latest.join().orElse(List.of())))
                             .addAllRefusals(routing.failures(lost.join().orElse(List.of()), true))
                             .addAllFailures(routing.failures(lost.join().orElse(List.of()), false));
@@ -141,6 +161,15 @@ public final class PageService implements RpcService {
                     engine.join().ifPresent(message::setFeeEngine);
                     return message.build();
                 });
+    }
+
+    private List<Finding> findings(Checkup.Facts facts, List<Closing> punished, PeerNames names, List<String> old) {
+        return Stream.of(CloseCheckup.findings(facts.pending(), punished, names), checkup.findings(facts),
+                        sources.node().deadProcesses().get().stream().map(Checkup::deadProcess).toList(),
+                        old.isEmpty() ? List.<Finding>of() : List.of(new Finding(false,
+                                "These are not current: " + String.join(", ", old) + ".",
+                                "If that lasts, check the database and the hub's log.", "Some figures are old.")))
+                .flatMap(List::stream).sorted(Comparator.comparing(Finding::needed).reversed()).toList();
     }
 
     /** Of so many days that end with today. */
@@ -157,26 +186,33 @@ public final class PageService implements RpcService {
     }
 
     private List<String> failures() {
-        return Stream.of(info, members, wallet, channels, pending, profits, earned.get(Earned.DAYS), forwards, failed,
-                feeEngine, towers).flatMap(part -> part.failure().stream()).toList();
+        return parts.values().stream().flatMap(part -> part.failure().stream()).toList();
     }
 
-    /** Without the books, as during an upgrade, it has the open channels. */
+    /** Without the books, as during an upgrade, it has the channels that have not ended. */
+    private CompletionStage<List<PageChannels.Row>> rows(int days) {
+        CompletableFuture<Optional<Earned>> figures = earned.get(days).get(ALL_MS);
+        CompletableFuture<Optional<Map<ChannelRef, List<ShortChannelId>>>> former = formerIds.get(PATIENCE_MS);
+        return CompletableFuture.allOf(figures, former).thenCombine(channels.get(ALL_MS), (_, all) ->
+                PageChannels.of(figures.join().orElse(Earned.NOTHING), sources.graph())
+                        .all(all.orElseThrow(this::notYet), former.join().orElse(Map.of())));
+    }
+
+    private boolean areRowsOld(int days) {
+        return channels.isOld() || earned.get(days).isOld();
+    }
+
     private CompletionStage<ChannelTableResponse> channelTable(ChannelTableRequest request) {
         Refusals.check(earned.containsKey(request.getDays()), "days must be one of " + TABLE_DAYS);
-        return earned.get(request.getDays()).get(ALL_MS).thenCombine(channels.get(ALL_MS), (figures, open) ->
-                PageChannels.of(open.orElseThrow(this::notYet), figures.orElse(Earned.NOTHING), sources.graph())
-                        .all(open.get())).thenApply(rows -> PageTable.page(rows, request));
+        return rows(request.getDays()).thenApply(rows -> PageTable.page(rows.stream().map(PageChannels.Row::message)
+                .toList(), request).setOld(areRowsOld(request.getDays())).build());
     }
 
     private CompletionStage<StoryResponse> story(StoryRequest request) {
-        var wanted = PageStories.wanted(request);
-        CompletableFuture<Optional<NodeInfo>> self = info.get(PATIENCE_MS);
-        CompletableFuture<Optional<Earned>> fees = earned.get(Earned.DAYS).get(PATIENCE_MS);
-        return CompletableFuture.allOf(self, fees).thenCombine(channels.get(ALL_MS), (done, open) -> new PageStories(
-                sources, open.orElseThrow(this::notYet).stream().filter(wanted).toList(),
-                self.join().map(NodeInfo::blockHeight).orElse(0)))
-                .thenCompose(stories -> stories.tell(fees.join().orElse(Earned.NOTHING), live.look().refusals(),
-                        firstOf(1)));
+        Predicate<PageChannels.Row> wanted = PageStories.wanted(request);
+        return info.get(PATIENCE_MS).thenCombine(rows(Earned.DAYS), (self, rows) -> new PageStories(sources,
+                        rows.stream().filter(wanted).toList(),
+                        new PageChain(self, new PeerNames(sources.graph().alias(), Earned.NOTHING))))
+                .thenCompose(stories -> stories.tell(live.look().refusals(), firstOf(1), areRowsOld(Earned.DAYS)));
     }
 }

@@ -18,34 +18,37 @@ import lnhub.actors.directory.NodeMember;
 import lnhub.actors.fees.FeeCalls;
 import lnhub.actors.forward.HtlcEvent;
 import lnhub.actors.forward.Reputations;
-import lnhub.actors.rpc.ChannelView;
+import lnhub.actors.rpc.ChannelLives;
+import lnhub.actors.rpc.ChannelQueries;
 import lnhub.actors.rpc.GraphQueries.Edge;
 import lnhub.actors.rpc.HistoryQueries.Failures;
 import lnhub.actors.rpc.HistoryQueries.Forward;
 import lnhub.actors.rpc.NodeInfo;
-import lnhub.actors.rpc.PendingChannel;
 import lnhub.actors.rpc.PolicyCalls.FeeRates;
 import lnhub.actors.signer.RemoteSigner;
 import lnhub.actors.tower.TowerCalls;
 import lnhub.persistence.tables.BookSums;
+import lnhub.persistence.tables.ChannelClosings;
 import lnhub.persistence.tables.FeeHistory;
 import lnhub.protocol.books.Account;
 import lnhub.protocol.books.Totals;
+import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.ChannelRef;
 import lnhub.protocol.units.ShortChannelId;
 
 /** The queries that the status page needs. */
-public record PageSources(Node node, Graph graph, Forwards forwards, Books books, Fees fees) {
+public record PageSources(Node node, Graph graph, Forwards forwards, Books books, Fees fees, Lives lives) {
     public record Node(Supplier<CompletionStage<NodeInfo>> info, Supplier<CompletionStage<List<NodeMember>>> members,
-            Supplier<CompletionStage<WalletBalance>> wallet, Supplier<CompletionStage<List<ChannelView>>> channels,
-            Supplier<CompletionStage<List<PendingChannel>>> pending,
+            Supplier<CompletionStage<WalletBalance>> wallet,
+            Supplier<CompletionStage<ChannelQueries.LiveChannels>> channels,
             Supplier<CompletionStage<TowerCalls.Stats>> towers, Optional<RemoteSigner> signer,
-            Reputations reputations) {
+            Reputations reputations, Supplier<List<String>> deadProcesses) {
     }
 
     /** @param edge by its funding output */
     public record Graph(Function<Set<ShortChannelId>, Map<ShortChannelId, String>> peerAliases,
-            Supplier<Map<ShortChannelId, FeeRates>> feeRates,
+            Function<PublicKey, Optional<String>> alias, Supplier<Map<ShortChannelId, FeeRates>> feeRates,
             Function<OutPoint, Optional<Edge>> edge) {
     }
 
@@ -64,5 +67,10 @@ public record PageSources(Node node, Graph graph, Forwards forwards, Books books
 
     public record Fees(Supplier<CompletionStage<FeeCalls.Overview>> overview,
             Function<ShortChannelId, CompletionStage<List<FeeHistory.Sample>>> samples) {
+    }
+
+    public record Lives(Function<ChannelRef, CompletionStage<ChannelLives.Life>> of,
+            Supplier<CompletionStage<Map<ChannelRef, List<ShortChannelId>>>> formerIds,
+            Supplier<CompletionStage<List<ChannelClosings.Closing>>> breaches) {
     }
 }

@@ -15,12 +15,13 @@ import lnhub.actors.api.Refused;
 import lnhub.actors.directory.ShownChannel;
 import lnhub.actors.forward.HtlcEvent;
 import lnhub.actors.forward.Reputations;
+import lnhub.actors.rpc.ChannelLives.Life;
 import lnhub.actors.rpc.ChannelView;
-import lnhub.actors.rpc.GraphQueries.Edge;
-import lnhub.ops.api.Messages;
 import lnhub.ops.api.Requests;
+import lnhub.ops.hubrpc.PageChannel;
 import lnhub.ops.hubrpc.PageChannelStory;
 import lnhub.ops.hubrpc.PageHtlc;
+import lnhub.ops.hubrpc.PageOnChain;
 import lnhub.ops.hubrpc.PagePolicy;
 import lnhub.ops.hubrpc.PageRefusal;
 import lnhub.ops.hubrpc.StoryRequest;
@@ -30,8 +31,10 @@ import lnhub.ops.page.LiveForwards.Refusal;
 import lnhub.ops.page.RefusalWords;
 import lnhub.ops.service.channels.ChannelMessages;
 import lnhub.ops.service.fees.FeeMessages;
+import lnhub.ops.service.page.PageChannels.Row;
 import lnhub.persistence.tables.BookSums;
 import lnhub.persistence.tables.FeeHistory;
+import lnhub.protocol.books.Account;
 import lnhub.protocol.channel.Balances.InFlight;
 import lnhub.protocol.crypto.PublicKey;
 import lnhub.protocol.units.ShortChannelId;
@@ -41,78 +44,98 @@ import lnhub.routing.graph.Direction;
 /**
  * What the page tells of a channel, or of a peer with all its channels.
  *
- * @param channels all with one peer
+ * @param rows all with one peer
  */
-record PageStories(PageSources sources, List<ChannelView> channels, int height) {
+record PageStories(PageSources sources, List<Row> rows, PageChain chain) {
     private static final int MOST_CHANNELS = 50;
     private static final int MOST_HTLCS = 50;
     private static final int MOST_REFUSALS = 20;
+    private static final int MOST_WAITING = 50;
 
     /** Which channels are asked for. */
-    static Predicate<ChannelView> wanted(StoryRequest request) {
-        if (request.getPubKey().isEmpty()) {
-            ShortChannelId id = new ShortChannelId(request.getChanId());
-            return channel -> channel.funded().routingId().equals(Optional.of(id));
+    static Predicate<Row> wanted(StoryRequest request) {
+        if (!request.getPubKey().isEmpty()) {
+            String peer = Requests.publicKey("pub_key", request.getPubKey()).toHex();
+            return row -> row.message().getPubKey().equals(peer);
         }
-        PublicKey peer = Requests.publicKey("pub_key", request.getPubKey());
-        return channel -> channel.params().remoteNodeId().equals(peer);
+        return request.getChannelPoint().isEmpty()
+                ? row -> ids(row).anyMatch(new ShortChannelId(request.getChanId())::equals)
+                : row -> row.message().getChannelPoint().equals(request.getChannelPoint());
     }
 
-    CompletionStage<StoryResponse> tell(Earned earned, List<Refusal> refusals, LocalDate today) {
-        if (channels.isEmpty()) {
-            throw new Refused(Refused.Code.NOT_FOUND, "No such channel is open.");
+    private static Stream<ShortChannelId> ids(Row row) {
+        return Stream.concat(row.message().getFormerChanIdsList().stream(), Stream.of(row.message().getChanId()))
+                .filter(id -> id != 0).map(ShortChannelId::new);
+    }
+
+    /** @param old whether the rows are */
+    CompletionStage<StoryResponse> tell(List<Refusal> refusals, LocalDate today, boolean old) {
+        List<Row> shown = rows.stream().sorted(Comparator.comparing((Row row) -> row.message().getState())
+                .thenComparingLong(row -> -row.message().getFeeMsat()).thenComparing(Row::ref)).toList();
+        if (shown.isEmpty()) {
+            throw new Refused(Refused.Code.NOT_FOUND, "There is no such channel.");
         }
-        Set<ShortChannelId> ids = channels.stream().flatMap(channel -> channel.ids().stream())
-                .collect(Collectors.toSet());
-        PageChannels rows = PageChannels.of(channels, earned, sources.graph());
-        List<ChannelView> shown = PageChannels.mostEarned(channels, earned, MOST_CHANNELS);
-        List<PageChannelStory> told = shown.stream()
-                .map(channel -> channel(channel, sources.graph().edge().apply(channel.channelPoint()), rows)).toList();
-        CompletableFuture<List<BookSums.Day>> days = orNone(sources.books().days().of(shown.stream()
-                .flatMap(channel -> earned.account(channel).stream()).collect(Collectors.toSet()),
-                today.minusDays(Earned.DAYS - 1), today));
-        PublicKey peer = channels.getFirst().params().remoteNodeId();
+        // Any peer can name another channel's output in an opening.
+        PageChannel first = shown.getFirst().message();
+        List<Row> told = shown.stream().filter(row -> row.message().getPubKey().equals(first.getPubKey()))
+                .limit(MOST_CHANNELS).toList();
+        Set<ShortChannelId> ids = told.stream().flatMap(PageStories::ids).collect(Collectors.toSet());
+        CompletableFuture<Optional<List<BookSums.Day>>> days = soon(sources.books().days().of(told.stream()
+                .map(row -> Account.of(row.ref())).collect(Collectors.toSet()), today.minusDays(Earned.DAYS - 1),
+                today));
+        CompletableFuture<Optional<List<FeeHistory.Sample>>> samples = soon(told.size() > 1
+                || told.getFirst().open().isEmpty() ? CompletableFuture.completedFuture(List.of())
+                : sources.fees().samples().apply(new ShortChannelId(first.getChanId())));
+        CompletableFuture<Optional<Life>> life = soon(told.size() > 1 ? CompletableFuture.completedFuture(Life.UNKNOWN)
+                : sources.lives().of().apply(told.getFirst().ref()));
+        PublicKey peer = PublicKey.fromHex(first.getPubKey());
         Reputations reputations = sources.node().reputations();
-        return days.thenCombine(samples(), (_, samples) -> StoryResponse.newBuilder()
-                        .setPubKey(peer.toHex()).setReputationMsat(reputations.msat(peer))
-                        .setRefusedForwards(reputations.refused(peer))
-                        .setPeerAlias(rows.aliases().values().stream().findFirst().orElse("")).setBlockHeight(height)
-                        .addAllChannels(told)
-                        .addAllDays(PageMessages.days(days.join(), today))
-                        .addAllFeeSamples(FeeMessages.samples(samples))
-                        .addAllRefusals(refusals.reversed().stream().filter(refusal -> concerns(refusal, ids))
-                                .limit(MOST_REFUSALS).map(PageStories::refusal).toList()).build());
-    }
-
-    private CompletionStage<List<FeeHistory.Sample>> samples() {
-        return orNone(channels.getFirst().funded().routingId().filter(_ -> channels.size() == 1)
-                .map(sources.fees().samples()).orElse(CompletableFuture.completedFuture(List.of())));
+        return CompletableFuture.allOf(days, samples, life).thenApply(_ -> StoryResponse.newBuilder()
+                .setPubKey(peer.toHex()).setPeerAlias(first.getPeerAlias()).setBlockHeight(chain.height())
+                .setReputationMsat(reputations.msat(peer)).setRefusedForwards(reputations.refused(peer))
+                .setOld(old || days.join().isEmpty() || life.join().isEmpty())
+                .addAllChannels(told.stream().map(this::channel).toList())
+                .addAllHistory(told.size() > 1 ? List.of() : history(told.getFirst(), life.join()))
+                .addAllDays(days.join().map(known -> PageMessages.days(known, today)).orElse(List.of()))
+                .addAllFeeSamples(FeeMessages.samples(samples.join().orElse(List.of())))
+                .addAllRefusals(refusals.reversed().stream().filter(refusal -> concerns(refusal, ids))
+                        .limit(MOST_REFUSALS).map(PageStories::refusal).toList()).build());
     }
 
     /** The rest is told even while the database is away. */
-    private static <T> CompletableFuture<List<T>> orNone(CompletionStage<List<T>> rows) {
-        return rows.exceptionally(_ -> List.of()).toCompletableFuture()
-                .completeOnTimeout(List.of(), PageService.PATIENCE_MS, TimeUnit.MILLISECONDS);
+    private static <T> CompletableFuture<Optional<T>> soon(CompletionStage<T> answer) {
+        return answer.thenApply(Optional::of).exceptionally(_ -> Optional.empty()).toCompletableFuture()
+                .completeOnTimeout(Optional.empty(), PageService.PATIENCE_MS, TimeUnit.MILLISECONDS);
     }
 
-    private static PageChannelStory channel(ChannelView channel, Optional<Edge> edge, PageChannels rows) {
+    private List<PageOnChain> history(Row row, Optional<Life> life) {
+        return Stream.concat(
+                life.stream().flatMap(known -> new PageHistory(row.message(), known, chain.height()).lines().stream()),
+                Stream.concat(row.open().stream().flatMap(chain::of), row.pending().stream().flatMap(chain::of))
+                        .limit(MOST_WAITING)).toList();
+    }
+
+    private PageChannelStory channel(Row row) {
+        var message = PageChannelStory.newBuilder().setChannel(row.message())
+                .setChannelPoint(row.message().getChannelPoint()).setBrought(row.message().getForwardsIn())
+                .setOpenedHeight(ids(row).findFirst().map(ShortChannelId::blockHeight).orElse(0));
+        row.open().ifPresent(open -> open(open, message));
+        return message.build();
+    }
+
+    private void open(ChannelView channel, PageChannelStory.Builder message) {
         ShownChannel shown = channel.shown();
-        var message = PageChannelStory.newBuilder().setChannel(rows.open(channel))
-                .setChannelPoint(Messages.outPoint(channel.channelPoint()))
-                .setCommitmentType(ChannelMessages.commitmentType(channel.params().format()).name())
-                .setOpenedHeight(channel.ids().stream().findFirst().map(ShortChannelId::blockHeight).orElse(0))
+        message.setCommitmentType(ChannelMessages.commitmentType(channel.params().format()).name())
                 .setSent(channel.balances().sentMsat() / 1000).setReceived(channel.balances().receivedMsat() / 1000)
-                .setBrought(rows.earned().of(channel).totals().in().forwards())
                 .setConnectedPercent(shown.seenForNanos() == 0 ? 100
                         : (int) (100 * shown.connectedFor().toMillis() / Math.max(1, shown.seenFor().toMillis())))
                 .addAllHtlcs(channel.balances().htlcs().stream().sorted(Comparator.comparingLong(InFlight::cltvExpiry))
                         .limit(MOST_HTLCS).map(PageStories::htlc).toList());
-        edge.ifPresent(known -> {
+        sources.graph().edge().apply(channel.channelPoint()).ifPresent(known -> {
             int peer = known.nodes().getFirst().equals(channel.params().remoteNodeId()) ? 0 : 1;
             known.updates().get(1 - peer).map(PageStories::policy).ifPresent(message::setOurs);
             known.updates().get(peer).map(PageStories::policy).ifPresent(message::setTheirs);
         });
-        return message.build();
     }
 
     private static PageHtlc htlc(InFlight htlc) {

@@ -11,13 +11,22 @@ function shape(tag, attributes) {
   return element;
 }
 
-/** A drawing that fills its place, with words below it; made once, and changed from then on. */
-function drawing(place, parts, words) {
+/**
+ * A drawing that fills its place; made once, and changed from then on.
+ *
+ * @param parts the class of each path, with its name in the legend
+ * @param top the value at its upper edge, with the unit; the lower edge is 0
+ * @param words along its lower edge
+ */
+function drawing(place, parts, top, words) {
   if (!place.firstChild) {
     const svg = shape('svg', {viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: 'none', role: 'img'});
-    parts.forEach(name => svg.append(shape('path', {class: name, d: ''})));
-    place.append(make('span', 'most'), svg, make('p', 'axis', ...words.map(() => make('span', ''))));
+    Object.keys(parts).forEach(name => svg.append(shape('path', {class: name, d: ''})));
+    place.append(make('p', 'legend', ...Object.entries(parts).map(([name, title]) => make('span', name, title))),
+      make('p', 'scale', make('span', 'most'), make('span', '', '0')), svg,
+      make('p', 'axis', ...words.map(() => make('span', ''))));
   }
+  place.querySelector('.most').textContent = top;
   words.forEach((word, i) => {
     place.querySelectorAll('.axis span')[i].textContent = word;
   });
@@ -42,16 +51,18 @@ export function live(told, now) {
   const shown = Array.from({length: SECONDS}, (nothing, i) => seconds.get(last - SECONDS + 1 + i));
   const settled = shown.map(second => second ? second.settled : 0);
   const failed = shown.map(second => second ? second.failed : 0);
-  const top = Math.max(...settled.map((value, i) => value + failed[i]));
-  const most = Math.max(1, top);
-  const svg = drawing(byId('live'), ['good', 'bad'], ['two minutes ago', 'one minute', 'now']);
+  const most = Math.max(1, ...settled.map((value, i) => value + failed[i]));
+  const svg = drawing(byId('live'), {good: 'settled', bad: 'failed'}, `${number(most)}/s`,
+    ['two minutes ago', 'one minute', 'now']);
   svg.children[0].setAttribute('d', bars(settled, settled.map(() => 0), most, 0));
   svg.children[1].setAttribute('d', bars(failed, settled, most, 0));
-  byId('live').firstChild.textContent = top > 0 ? `${number(top)} a second` : 'counted while this page is open';
   const sum = values => values.reduce((all, value) => all + value, 0);
   svg.setAttribute('aria-label', `${sum(settled)} settled and ${sum(failed)} failed in two minutes`);
   return {settled: rate(sum(settled.slice(-10)) / 10), failed: rate(sum(failed.slice(-10)) / 10)};
 }
+
+/** The top of a scale of fees. */
+const wholeSat = msat => 1000 * Math.max(1, Math.ceil(msat / 1000));
 
 const date = (day, style) => new Date(`${day}T00:00Z`).toLocaleDateString('en-GB', {timeZone: 'UTC', ...style});
 
@@ -61,10 +72,10 @@ export function days(place, all) {
     return;
   }
   const fees = all.map(day => +day.fee_msat);
-  const most = Math.max(1, ...fees);
-  const svg = drawing(place, ['good'], [date(all[0].date, {day: 'numeric', month: 'short'}), 'today, UTC']);
+  const most = wholeSat(Math.max(...fees));
+  const svg = drawing(place, {good: 'fees earned'}, `${fee(most)} sat`,
+    [date(all[0].date, {day: 'numeric', month: 'short'}), 'today, UTC']);
   svg.firstChild.setAttribute('d', bars(fees, fees.map(() => 0), most, 8));
-  place.firstChild.textContent = fees.some(msat => msat > 0) ? `${fee(most)} sat` : 'nothing yet';
   svg.setAttribute('aria-label', all.filter(day => +day.forwards > 0).map(day =>
     `${date(day.date, {day: 'numeric', month: 'long'})}: ${fee(+day.fee_msat)} sat by `
         + count(+day.forwards, 'forward', 'forwards')).join('; ') || 'no fees yet');
@@ -93,21 +104,20 @@ export function feeHistory(samples, capacity) {
   const ppm = sample => +sample.fee_rate_ppm;
   const balance = sample => +sample.balance_msat / 1000;
   const dearest = Math.max(1, ...samples.map(ppm));
-  const best = Math.max(1, ...earned);
+  const best = wholeSat(Math.max(...earned));
   const axis = [moment(from), `${moment(from + earned.length * DAY_MS)}, UTC`];
   return [
     ['Fee rate', 'line', steps(samples, ppm, dearest, x), `${number(dearest)} ppm`,
       `from ${number(ppm(samples[0]))} to ${number(ppm(samples.at(-1)))} ppm`],
-    ['Our balance', 'line', steps(samples, balance, capacity, x), `${number(capacity)} sat`,
+    ['Local balance', 'line', steps(samples, balance, capacity, x), `${number(capacity)} sat`,
       `from ${number(balance(samples[0]))} to ${number(balance(samples.at(-1)))} sat`],
-    ['Earned by day', 'good', bars(earned, earned.map(() => 0), best, 4), `${fee(Math.max(...earned))} sat`,
+    ['Fees earned by day', 'good', bars(earned, earned.map(() => 0), best, 4), `${fee(best)} sat`,
       `${fee(earned.reduce((all, msat) => all + msat, 0))} sat in all`],
   ].map(([title, style, path, top, words], i) => {
     const place = make('div', 'chart low');
-    const svg = drawing(place, [style], i === 2 ? axis : []);
+    const svg = drawing(place, {[style]: title.toLowerCase()}, top, i === 2 ? axis : []);
     svg.firstChild.setAttribute('d', path);
     svg.setAttribute('aria-label', `${title}: ${words}`);
-    place.firstChild.textContent = `up to ${top}`;
     return make('section', 'history', make('h3', '', title), place);
   });
 }

@@ -56,12 +56,25 @@ export function list(parent, items, key, create, fill) {
   }
 }
 
+/** Makes an element look like a new one. What has not changed stays, and with it a selection. */
+export function patch(old, fresh) {
+  const alike = old.cloneNode().isEqualNode(fresh.cloneNode()) && old.childNodes.length === fresh.childNodes.length;
+  if (alike) {
+    const children = [...fresh.childNodes];
+    [...old.childNodes].forEach((child, i) => patch(child, children[i]));
+  } else {
+    old.replaceWith(fresh);
+  }
+}
+
 export const number = value => whole.format(value);
 
 export const rate = value => value === 0 ? '0' : value < 10 ? tenths.format(value) : whole.format(value);
 
-/** Of millisatoshi: fees are small. */
-export const fee = msat => msat === 0 ? '0' : (Math.abs(msat) < 100_000 ? tenths : whole).format(msat / 1000);
+/** Millisatoshi as whole satoshi, rounded as "hub books" does. Adding 0 takes the sign off a zero. */
+export const fee = msat => whole.format(Math.round(msat / 1000) + 0);
+
+export const sat = value => `${number(value)} sat`;
 
 export const count = (many, one, several) => `${number(many)} ${many === 1 ? one : several}`;
 

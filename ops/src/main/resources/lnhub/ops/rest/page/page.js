@@ -1,6 +1,6 @@
 import {byId, make, say} from './dom.js';
 import {overview} from './show.js';
-import {show} from './story.js';
+import * as story from './story.js';
 import {start} from './table.js';
 
 const EVERY_MS = 2_000;
@@ -15,6 +15,9 @@ let timer = 0;
 class Refused extends Error {
 }
 
+class NotFound extends Error {
+}
+
 async function ask(path) {
   const macaroon = sessionStorage.getItem(KEPT);
   const answer = await fetch(path, {cache: 'no-store', signal: AbortSignal.timeout(PATIENCE_MS),
@@ -24,7 +27,7 @@ async function ask(path) {
     throw new Refused(macaroon ? `The hub does not take this macaroon: ${told.message}.` : '');
   }
   if (!answer.ok) {
-    throw new Error(told.message);
+    throw new (answer.status === 404 ? NotFound : Error)(told.message);
   }
   return told;
 }
@@ -41,6 +44,8 @@ function closed(why) {
   letIn(false);
   delete document.body.dataset.state;
   byId('findings').replaceChildren();
+  byId('story').close();
+  document.title = 'hub';
   say(byId('verdict'), 'A macaroon is needed.');
   say(byId('refused'), why);
 }
@@ -51,6 +56,8 @@ function silent(failure) {
   if (seconds >= 5) {
     document.body.dataset.state = 'silent';
     say(byId('verdict'), 'The hub does not answer.');
+    document.title = 'No answer \u00b7 hub';
+    story.markOld(`The hub has not answered for ${seconds} seconds: these figures are old.`);
     byId('findings').replaceChildren(make('li', '', make('b', '', `For ${seconds} seconds.`), ' ',
       make('span', '', `Check that it runs. This page keeps trying. (${failure.message})`)));
   }
@@ -60,7 +67,7 @@ async function look() {
   clearTimeout(timer);
   let pause = document.hidden ? HIDDEN_MS : EVERY_MS;
   try {
-    const [told] = await Promise.all([ask('hub/overview'), loadTable()]);
+    const [told] = await Promise.all([ask('hub/overview'), loadTable(), tell()]);
     answeredAt = Date.now();
     letIn(true);
     overview(told, +told.at_ms);
@@ -76,21 +83,25 @@ async function look() {
   timer = setTimeout(look, pause);
 }
 
+/** The panel that the address names. */
 async function tell() {
   const wanted = location.hash.slice(1);
-  const story = byId('story');
-  if (!/^(channel\/[\dx:]+|peer\/[0-9a-f]{66})$/.test(wanted)) {
-    story.close();
+  if (!/^(channel\/[\dx:]+|point\/[0-9a-f]{64}:\d+|peer\/[0-9a-f]{66})$/.test(wanted)) {
+    byId('story').close();
     return;
   }
-  try {
-    show(await ask(`hub/${wanted}`), wanted);
-  } catch (failure) {
-    say(byId('story-title'), 'Not available');
-    byId('told').replaceChildren(make('p', '', failure.message));
+  const answer = await ask(`hub/${wanted}`).catch(failure => failure);
+  // The panel may have been closed meanwhile.
+  if (answer instanceof Refused || wanted !== location.hash.slice(1)) {
+    return;
   }
-  if (!story.open) {
-    story.showModal();
+  if (answer instanceof Error) {
+    story.fail(answer.message, wanted, answer instanceof NotFound);
+  } else {
+    story.show(answer, wanted);
+  }
+  if (!byId('story').open) {
+    byId('story').showModal();
   }
 }
 
@@ -138,6 +149,6 @@ byId('story').addEventListener('close', () => {
   }
 });
 document.addEventListener('visibilitychange', () => document.hidden || look());
-addEventListener('hashchange', () => takeLink() ? look().then(tell) : tell());
+addEventListener('hashchange', () => takeLink() ? look() : tell());
 takeLink();
-look().then(tell);
+look();

@@ -1,9 +1,9 @@
 import * as charts from './charts.js';
-import {blocks, byId, count, fee, list, make, moment, number, peer, say} from './dom.js';
-
-const sat = value => `${number(value)} sat`;
+import {blocks, byId, count, fee, list, make, moment, number, peer, sat, say} from './dom.js';
 
 const PERIODS = ['Today', 'Last 30 days', 'Last 365 days', 'All time'];
+const PROFIT_PARTS = [['Fees earned', 'fee_earned_msat', 1], ['Rebalancing', 'rebalancing_msat', -1],
+  ['Chain fees', 'chain_fee_msat', -1], ['Lost', 'lost_msat', -1]];
 
 /** A short channel id as block, transaction and output (BOLT 7). */
 export function scid(id, separator = 'x') {
@@ -14,13 +14,15 @@ export function scid(id, separator = 'x') {
 /** The first line: whether everything is well, and if not, what is to be done. */
 function verdict(told) {
   const needed = told.findings.filter(finding => finding.needed).length;
-  const words = needed === 0 ? 'All is well.' : needed === 1 ? 'One thing needs you.' : `${needed} things need you.`;
-  const unsafe = told.findings.find(finding => finding.what.startsWith('The database is unsafe'));
-  const misread = told.findings.some(finding => finding.what.startsWith('A setting is wrong'));
-  const signer = told.findings.find(finding => finding.what.startsWith('The signer'));
-  say(byId('verdict'), [unsafe?.what, signer?.what, misread && 'A setting is wrong.', words].filter(Boolean).join(' '));
-  document.body.dataset.state = needed === 0 ? 'well' : 'needed';
-  document.title = needed === 0 ? told.alias || 'hub' : `(${needed}) ${told.alias}`;
+  const headlines = [...new Set(told.findings.map(finding => finding.headline).filter(Boolean))];
+  const words = [...headlines, needed === 1 ? 'One thing needs you.' : needed > 1 && `${needed} things need you.`]
+    .filter(Boolean).join(' ');
+  say(byId('verdict'), words || 'All is well.');
+  document.body.dataset.state = words ? 'needed' : 'well';
+  document.title = [needed > 0 && `(${needed})`, ...headlines.slice(0, 1), told.old.length > 0 && '(old)',
+    told.alias || 'hub'].filter(Boolean).join(' ');
+  document.querySelectorAll('[data-parts]').forEach(part =>
+    part.classList.toggle('old', told.old.includes(part.dataset.parts)));
   say(byId('node'), [told.alias, told.network, `block ${number(told.block_height)}`].filter(Boolean).join(' \u00b7 '));
   list(byId('findings'), told.findings, finding => finding.what, () => make('li', '', make('b', ''), ' ',
     make('span', '')), (item, finding) => {
@@ -40,14 +42,19 @@ function figures(told, live) {
   say(byId('slow'), settled ? `95 % within ${number(told.live.slow_ms)} ms` : 'none in the last two minutes');
   say(byId('today'), today ? fee(+today.fee_msat) : '\u2013');
   say(byId('forwards'), today ? `sat from ${count(+today.forwards, 'forward', 'forwards')}` : '');
-  say(byId('local'), number(all.local));
-  say(byId('open'), `sat in ${count(all.active, 'channel', 'channels')}`);
-  say(byId('remote'), number(all.remote));
+  const offline = amount => all.active === all.channels ? ''
+      : `${sat(amount)} more in ${number(all.channels - all.active)} offline`;
+  say(byId('local'), number(all.active_local));
+  say(byId('open'), `sat in ${count(all.active, 'active channel', 'active channels')}`);
+  say(byId('local-offline'), offline(all.local - all.active_local));
+  say(byId('remote'), number(all.active_remote));
   say(byId('under-way'), `sat, ${count(all.htlcs, 'HTLC', 'HTLCs')} pending`);
+  say(byId('remote-offline'), offline(all.remote - all.active_remote));
   say(byId('wallet'), wallet ? number(wallet.confirmed) : '\u2013');
   say(byId('unconfirmed'), wallet && +wallet.unconfirmed > 0 ? `sat, ${number(wallet.unconfirmed)} unconfirmed`
       : 'sat on chain');
-  say(byId('promised'), wallet ? `pays force closes up to ${wallet.promised_sat_per_vbyte} sat/vB` : '');
+  say(byId('promised'), !wallet ? '' : `anchor reserve ${sat(wallet.anchor_reserve)}; `
+      + `pays force closes up to ${wallet.promised_sat_per_vbyte} sat/vB`);
 }
 
 /** What is ours, what is on its way, what is the peer's. */
@@ -62,24 +69,32 @@ export function liquidity(bar, channel) {
 }
 
 function profits(told) {
+  const part = () => make('dd', 'soft part', make('span', ''), make('span', 'number'));
   list(byId('profits'), told.profits.map((totals, i) => ({name: PERIODS[i], totals})), period => period.name,
-    period => make('div', '', make('dt', '', period.name), make('dd', ''), make('dd', 'soft'), make('dd', 'soft')),
+    period => make('div', '', make('dt', '', period.name), make('dd', ''), ...PROFIT_PARTS.map(part)),
     (item, {totals}) => {
-      const [, profit, earned, costs] = item.children;
-      say(profit, fee(+totals.profit_msat));
+      const [, profit, ...parts] = item.children;
+      say(profit, `${fee(+totals.profit_msat)} sat`);
       profit.classList.toggle('loss', +totals.profit_msat < 0);
-      say(earned, `sat, of ${fee(+totals.fee_earned_msat)} in fees`);
-      say(costs, `less ${fee(+totals.rebalancing_msat)} for rebalancing and `
-          + `${fee(+totals.chain_fee_msat + +totals.lost_msat)} on chain`);
+      PROFIT_PARTS.forEach(([name, key, sign], i) => {
+        const msat = +totals[key];
+        // The books count a penalty that we have won as a negative loss.
+        say(parts[i].firstChild, key === 'lost_msat' && msat < 0 ? 'Penalties won' : name);
+        say(parts[i].lastChild, fee(sign * 1000 * Math.round(msat / 1000)));
+        parts[i].hidden = key === 'lost_msat' && fee(msat) === '0';
+      });
     });
 }
 
 /** Lines with a figure at their end; one that says so when there are none. */
 export function lines(place, all, key, fill, none) {
   const shown = all.length > 0 ? all.map(one => ({key: key(one), ...fill(one)})) : [{key: '-', what: none, more: ''}];
-  list(place, shown, line => line.key, () => make('li', 'line', make('span', ''), make('span', 'number'),
+  list(place, shown, line => line.key, () => make('li', 'line', make('a', ''), make('span', 'number'),
     make('small', 'soft')), (item, line) => {
     say(item.children[0], line.what);
+    if (line.link) {
+      item.children[0].href = line.link;
+    }
     say(item.children[1], line.figure || '');
     say(item.children[2], line.more);
   });
@@ -91,7 +106,7 @@ function latest(told) {
   lines(byId('latest'), told.forwards.map((forward, i) => ({...forward, i})), forward => forward.i, forward => ({
     what: `${named(forward.peer_alias_in, forward.chan_id_in)} \u2192 `
         + named(forward.peer_alias_out, forward.chan_id_out),
-    figure: sat(forward.amount), more: `${moment(+forward.at_ms)}, fee ${fee(+forward.fee_msat)} sat`}),
+    figure: sat(forward.amount), more: `${moment(+forward.at_ms)}, fee ${number(forward.fee_msat)} msat`}),
   'No forwards yet.');
 }
 
@@ -106,7 +121,7 @@ const MODES = {off: 'Off: fees are set by hand', suggest: 'Suggests fees, and ch
 
 function engine({fee_engine: state}) {
   const all = !state ? [] : [
-    {what: MODES[state.mode], figure: state.mode === 'off' ? '' : `${number(state.pinned)} pinned`,
+    {what: MODES[state.mode], figure: state.mode === 'off' ? '' : `${number(state.pinned)} set by hand`,
       more: +state.last_round_ms ? `last round ${moment(+state.last_round_ms)}` : ''},
     {what: state.rebalance ? 'Rebalancing, last 24 hours' : 'Rebalancing is off',
       figure: state.rebalance ? `${fee(+state.rebalance_spent_msat)} sat` : '',
@@ -119,11 +134,19 @@ function engine({fee_engine: state}) {
   lines(byId('engine'), all, line => all.indexOf(line), line => line, 'Not available.');
 }
 
+/** The panel of a channel. Until it has an id, its channel point names it. */
+export const link = channel => channel.chan_id === '0' ? `#point/${channel.channel_point}`
+    : `#channel/${channel.chan_id}`;
+
+export const until = (line, height) => line.until_height > 0
+    && `until block ${number(line.until_height)}, ${blocks(line.until_height - height)}`;
+
 function chain(told) {
-  lines(byId('chain'), told.on_chain, line => line.channel_point, line => ({
-    what: line.what, figure: sat(line.amount), more: peer('', line.pub_key) + (line.until_height > 0
-        ? `, until block ${number(line.until_height)}, ${blocks(line.until_height - told.block_height)}` : '')}),
-  'No channel is opening or closing.');
+  byId('chain').parentElement.hidden = told.on_chain.length === 0;
+  lines(byId('chain'), told.on_chain, line => [line.channel_point, line.what, line.until_height, line.txid], line => ({
+    what: line.what, link: link(line), figure: sat(line.amount),
+    more: [peer(line.peer_alias, line.pub_key), line.chan_id !== '0' && scid(line.chan_id),
+      until(line, told.block_height)].filter(Boolean).join(', ')}), '');
 }
 
 const STATES = {JOINING: 'joining', UP: 'up', LEAVING: 'leaving', UNREACHABLE: 'unreachable'};

@@ -1,10 +1,11 @@
 // The table of channels. The hub sorts, searches and pages it, so it is as fast for 10,000 channels as for ten.
 import {byId, fee, list, make, number, peer, say} from './dom.js';
-import {liquidity, scid} from './show.js';
+import {link, liquidity, scid} from './show.js';
 
 const ROWS = 25;
 const TYPING_MS = 200;
 const NONE = '\u2013';
+const hundredths = new Intl.NumberFormat('en', {minimumFractionDigits: 2, maximumFractionDigits: 2});
 const heads = [...document.querySelectorAll('#table th button')];
 const wanted = {sort: 'profit', ascending: false, offset: 0};
 
@@ -22,11 +23,9 @@ function row() {
   return make('tr', '', ...cells);
 }
 
-function notes(channel) {
-  const state = channel.state === 'CLOSED' ? 'closed' : channel.state === 'PENDING' ? 'pending'
-      : !channel.active && 'offline';
-  return [state, channel.pinned && 'fee pinned',
-    +channel.splice_capacity && `splicing to ${number(channel.splice_capacity)}`].filter(Boolean).join(', ');
+export function notes(channel) {
+  return [channel.phase, channel.state === 'OPEN' && !channel.active && 'offline', channel.pinned && 'fee set by hand']
+    .filter(Boolean).join(', ');
 }
 
 function fill(item, channel) {
@@ -36,36 +35,34 @@ function fill(item, channel) {
   item.classList.toggle('away', !channel.active);
   say(name, peer(channel.peer_alias, channel.pub_key));
   say(note, notes(channel));
-  if (open) {
-    name.href = `#channel/${channel.chan_id}`;
-  } else {
-    name.removeAttribute('href');
-  }
+  name.href = link(channel);
   const cell = sort => item.querySelector(`.by-${sort}`);
   say(cell('id'), channel.chan_id === '0' ? NONE : scid(channel.chan_id));
   say(cell('local'), open ? number(channel.local) : NONE);
   say(cell('remote'), open ? number(channel.remote) : NONE);
   say(cell('our_rate'), known(channel.our_rate_ppm, number));
+  say(cell('inbound_rate'), known(channel.inbound_rate_ppm, number));
   say(cell('their_rate'), known(channel.their_rate_ppm, number));
   say(cell('out'), number(channel.out));
   say(cell('in'), number(channel.in));
+  say(cell('earned'), fee(+channel.fee_msat));
   say(cell('profit'), fee(+channel.profit_msat));
   cell('profit').classList.toggle('loss', +channel.profit_msat < 0);
-  say(cell('return'), known(channel.yearly_return_percent,
-    percent => `${Math.abs(percent) < 100 ? percent.toFixed(2) : number(percent)} %`));
+  say(cell('return'), known(channel.yearly_return_percent, percent => `${hundredths.format(percent)} %`));
   item.querySelector('.bar').hidden = !open;
   liquidity(item.querySelector('.bar'), channel);
 }
 
 function show(table) {
   wanted.offset = table.offset;
+  byId('table-section').classList.toggle('old', table.old);
   list(byId('channels'), table.channels, channel => `${channel.channel_point} ${channel.state}`, row, fill);
   heads.forEach(head => head.parentElement.setAttribute('aria-sort', head.dataset.sort !== wanted.sort ? 'none'
       : wanted.ascending ? 'ascending' : 'descending'));
   const last = table.offset + table.channels.length;
   say(byId('others'), table.count === 0 ? byId('find').value || byId('show').value ? 'No channel matches.'
       : 'No channels yet.' : `${number(table.offset + 1)} to ${number(last)} of ${number(table.count)}. `
-      + 'Amounts in sat; the return is for a year.');
+      + 'Amounts in sat.');
   byId('previous').disabled = table.offset === 0;
   byId('next').disabled = last === table.count;
   byId('next').parentElement.hidden = table.count <= ROWS;
@@ -87,6 +84,7 @@ export function start(ask) {
         show(table);
       }
     } catch (failure) {
+      byId('table-section').classList.add('old');
       say(byId('others'), `The channels could not be loaded: ${failure.message}`);
     }
   }
@@ -105,7 +103,9 @@ export function start(ask) {
     clearTimeout(typing);
     typing = setTimeout(() => turnTo(0), TYPING_MS);
   });
-  byId('previous').addEventListener('click', () => turnTo(wanted.offset - ROWS));
-  byId('next').addEventListener('click', () => turnTo(wanted.offset + ROWS));
+  Object.entries({previous: -ROWS, next: ROWS}).forEach(([id, rows]) => byId(id).addEventListener('click', () => {
+    turnTo(wanted.offset + rows);
+    byId('table-section').scrollIntoView();
+  }));
   return load;
 }

@@ -35,11 +35,12 @@ class PageMessagesTest {
                 .toList();
         Seen seen = new Seen(IntStream.range(0, 120).mapToObj(n -> new Ended(1_700_000_000L + n, 999, 999)).toList(),
                 5, 50, List.of());
-        Earned earned = Earned.of(
+        Earned earned = new Earned(
                 sources.books().report().apply(Optional.empty(), Optional.empty()).toCompletableFuture().join());
         return PageMessages.overview(new Checkup.Facts(Optional.empty(), List.of(),
-                Optional.of(sources.node().channels().get().toCompletableFuture().join()), pending, Optional.empty(),
-                List.of(), Optional.empty()), List.of(), seen, earned, sources.graph()).build();
+                Optional.of(sources.node().channels().get().toCompletableFuture().join().open()), pending,
+                Optional.empty(), List.of(), Optional.empty()), List.of(), seen,
+                PageChannels.of(earned, sources.graph())).build();
     }
 
     @Test
@@ -54,7 +55,7 @@ class PageMessagesTest {
         assertThat(overview.getOnChainList()).hasSize(50);
         StringBuilder json = new StringBuilder();
         MessageJson.gateway(overview, json::append);
-        assertThat(json.length()).isLessThan(150_000);
+        assertThat(json.length()).isLessThan(200_000);
     }
 
     @Test

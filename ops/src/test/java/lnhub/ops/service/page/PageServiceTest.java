@@ -89,19 +89,23 @@ class PageServiceTest {
         assertThat(overview.at("/forwards/0/fee_msat").asLong()).isEqualTo(1_100);
         assertThat(overview.at("/failures/0/why").asText()).isEqualTo("Insufficient balance");
         assertThat(overview.at("/fee_engine/decided/0/last_decision/after/fee_rate_ppm").asInt()).isEqualTo(520);
-        assertThat(overview.path("on_chain")).hasSize(3).first().satisfies(closing ->
-                assertThat(closing.path("until_height").asInt()).isEqualTo(260));
+        assertThat(overview.path("on_chain")).map(line -> line.path("what").asText() + " "
+                + line.path("amount").asText() + " " + line.path("until_height").asText()).hasSize(5).startsWith(
+                        "Force closed: waiting for a sweep 6000 270", "Force closed: in an unconfirmed sweep 7000 0",
+                        "Force closed: timelocked 5000 260");
         assertThat(overview.path("findings").path(0).path("needed").asBoolean()).isTrue();
     }
 
-    /** Of 60 open channels and 3 closed ones. A channel's block is 103 and 877 times its number. */
+    /** Of 60 open channels, 3 closed ones and 3 pending ones. A channel's block is 103 and 877 times its number. */
     @ParameterizedTest
     @CsvSource({
-        "'', 63, 0, 103",
-        "sort=profit&ascending=true, 63, 0, 54477",
-        "sort=local&offset=25, 63, 25, 29921",
-        "sort=id&offset=9999, 63, 50, 10627",
-        "sort=their_rate, 63, 0, 103",
+        "'', 66, 0, 103",
+        "sort=profit&ascending=true, 66, 0, 54477",
+        "sort=local&offset=25, 66, 25, 29921",
+        "sort=id&offset=9999, 66, 50, 10627",
+        "show=pending, 3, 0, 90",
+        "sort=inbound_rate&ascending=true, 66, 0, 51846",
+        "sort=their_rate, 66, 0, 103",
         "show=closed, 3, 0, 52723",
         "show=offline, 12, 0, 3611",
         "show=pinned, 8, 0, 5365",
@@ -133,7 +137,7 @@ class PageServiceTest {
         for (String path : new String[] {"channel/" + SampleNode.SCID.value(), "peer/" + SampleNode.PEER.toHex()}) {
             JsonNode story = get(200, "/hub/" + path);
             assertThat(story.path("peer_alias").asText()).isEqualTo("peer");
-            assertThat(story.path("channels")).hasSize(1);
+            assertThat(story.path("channels")).hasSize(path.startsWith("peer") ? 7 : 1);
             JsonNode channel = story.path("channels").path(0);
             assertThat(channel.path("ours").path("base_msat").asLong()).isEqualTo(1_000);
             assertThat(channel.path("theirs").isNull()).isTrue();
