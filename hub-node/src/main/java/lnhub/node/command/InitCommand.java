@@ -99,7 +99,9 @@ sealed class InitCommand implements Callable<Integer> permits SignerInit {
                         person);
         Optional<String> secret = passphrase.toEncrypt();
         NodeSeed seed = plain.open(passphrase);
-        Optional<PublicKey> imported = lndId.isPresent() || !restore ? lndId
+        // lnd's id depends on the network, which settings that are there may name.
+        Optional<PublicKey> imported = lndId.isPresent() || !restore || network.isEmpty() && folders.haveSettings()
+                ? lndId
                 : ImportedIdentity.idIn(folders.folders().getFirst(), seed, network.orElse(DEFAULT_NETWORK));
         List<Path> kept = folders.write(secret.isPresent() ? plain.encrypted(secret.get(), random) : plain, seed);
 
