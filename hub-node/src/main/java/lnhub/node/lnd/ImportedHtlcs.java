@@ -21,13 +21,15 @@ import lnhub.protocol.channel.commitment.Stage;
 import lnhub.protocol.channel.forwarding.ImportedHtlc;
 import lnhub.protocol.onion.FailureMessage;
 import lnhub.protocol.transactions.OutPoint;
+import lnhub.protocol.units.Bytes;
 import lnhub.protocol.units.Bytes32;
 import lnhub.protocol.units.ChannelRef;
 
 /** Turns lnd's HTLCs into the hub's, so that the two halves of a forward name each other. */
 final class ImportedHtlcs {
+    /** After a node failure the payer would avoid all our channels. */
     private static final Settlement FAILED =
-            new Settlement.Rejected(new FailureMessage.TemporaryNodeFailure().encode());
+            new Settlement.Rejected(new FailureMessage.TemporaryChannelFailure(Bytes.EMPTY).encode());
 
     private final HtlcsInFlight fates;
     private final Map<OutPoint, ChannelRef> refs;
