@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import lnhub.actors.api.Updates;
 import lnhub.ops.lnrpc.Payment;
 import lnhub.ops.routerrpc.RouterGrpc;
@@ -30,6 +31,8 @@ class OpenStreamsTest extends TransportFixture {
     private final OpenStreams streams = new OpenStreams();
     private final BlockingQueue<Updates<Payment>> subscribed = new LinkedBlockingQueue<>();
     private final Semaphore unsubscribed = new Semaphore(0);
+    /** Counted by the stream, which ignores updates from its end until it has unsubscribed. */
+    private final AtomicInteger accepted = new AtomicInteger();
 
     @Override
     protected void stub(Rpcs rpcs) {
@@ -38,7 +41,10 @@ class OpenStreamsTest extends TransportFixture {
                     subscribed.add(updates);
                     updates.next(UPDATE);
                     return unsubscribed::release;
-                }, Optional::of));
+                }, update -> {
+                    accepted.incrementAndGet();
+                    return Optional.of(update);
+                }));
     }
 
     /** A client that subscribes and reads nothing until it is told to. */
@@ -63,13 +69,11 @@ class OpenStreamsTest extends TransportFixture {
     void whoDoesNotReadIsEndedAndToldWhy() throws Exception {
         Idle idle = new Idle();
         Updates<Payment> updates = subscribed.take();
-        int sent = 0;
         while (!unsubscribed.tryAcquire()) {
             updates.next(UPDATE);
-            sent++;
         }
         // Beside what waits here the connection itself takes some.
-        assertThat(sent).isBetween(100, 10_000);
+        assertThat(accepted.get()).isBetween(100, 10_000);
         idle.call.request(Integer.MAX_VALUE);
         Status status = idle.ended.get(60, TimeUnit.SECONDS);
         assertThat(status.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
