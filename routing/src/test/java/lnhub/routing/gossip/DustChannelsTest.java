@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
+import lnhub.protocol.crypto.RememberingCurve;
 import lnhub.protocol.crypto.Secp256k1;
 import lnhub.protocol.crypto.Signature;
 import lnhub.protocol.units.Bytes;
@@ -57,6 +58,8 @@ class DustChannelsTest {
     /** What classes and libraries make when they are first used, a megabyte or two, is no part of the graph. */
     @BeforeAll
     static void useAllOnce() {
+        // Another test may have turned on the cache of signatures, which would be measured too.
+        RememberingCurve.never();
         new DustChannelsTest().askWithoutReading();
     }
 
