@@ -18,6 +18,7 @@ import lnhub.actors.node.NodeRegistry;
 import lnhub.node.bitcoind.BitcoindRpc;
 import lnhub.node.bitcoind.RealBitcoind;
 import lnhub.node.command.Hub;
+import lnhub.node.sandbox.chain.SignedNetwork;
 import lnhub.node.sandbox.processes.HubProcess;
 import lnhub.node.seed.Passphrase;
 import lnhub.node.seed.SeedFile;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What the system says that a process and its descendants use. Only Linux tells; elsewhere all is 0. */
-final class ProcessUsage {
+public final class ProcessUsage {
     private static final long TICK_MS = 10;
     private static final long PAGE_BYTES = 4_096;
     /** Fields of /proc/PID/stat: user and system time, of the process and of its children that have ended. */
@@ -20,11 +20,11 @@ final class ProcessUsage {
     }
 
     /** Since it began. */
-    static long cpuMs(long pid) {
+    public static long cpuMs(long pid) {
         return sum(pid, TIMES) * TICK_MS;
     }
 
-    static long rssBytes(long pid) {
+    public static long rssBytes(long pid) {
         return sum(pid, List.of(RESIDENT_PAGES)) * PAGE_BYTES;
     }
 

@@ -30,8 +30,8 @@ public final class MarketPage {
             ReportPage.figure(page, "Fees by day", "The median in sat per BTC, before costs. Blue the engine, orange"
                     + " with rebalancing, red each hub's best baseline.", byDay(report.runs(conditions)));
             page.raw("</div>");
-            table(report.byStrategy(conditions));
-            table(report.byHub(conditions));
+            ReportPage.table(page, report.byStrategy(conditions));
+            ReportPage.table(page, report.byHub(conditions));
         }
         return page.raw("</main>\n</body>\n</html>").toString();
     }
@@ -47,16 +47,5 @@ public final class MarketPage {
             Function<MarketReport.Run, MarketReport.Result> result) {
         return new Chart.Line(style, IntStream.range(0, report.days()).mapToObj(day ->
                 new double[] {day, MarketReport.median(runs, run -> result.apply(run).feesByDay().get(day))}).toList());
-    }
-
-    private void table(List<List<String>> rows) {
-        page.raw("<div class=\"scroll\"><table>");
-        for (int i = 0; i < rows.size(); i++) {
-            String cell = i == 0 ? "th" : "td";
-            page.raw("<tr>");
-            rows.get(i).forEach(text -> page.element(cell, text));
-            page.raw("</tr>");
-        }
-        page.raw("</table></div>");
     }
 }

@@ -124,6 +124,18 @@ public final class ReportPage {
         page.raw("<figure>").element("h2", title).raw(drawing).element("figcaption", caption).raw("</figure>");
     }
 
+    /** @param rows the first has the headings */
+    static void table(Markup page, List<List<String>> rows) {
+        page.raw("<div class=\"scroll\"><table>");
+        for (int i = 0; i < rows.size(); i++) {
+            String cell = i == 0 ? "th" : "td";
+            page.raw("<tr>");
+            rows.get(i).forEach(text -> page.element(cell, text));
+            page.raw("</tr>");
+        }
+        page.raw("</table></div>");
+    }
+
     private String throughput() {
         List<double[]> settled = new ArrayList<>();
         List<double[]> failed = new ArrayList<>();

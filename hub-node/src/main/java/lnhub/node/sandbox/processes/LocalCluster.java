@@ -36,6 +36,11 @@ public final class LocalCluster implements AutoCloseable {
 
     /** A PostgreSQL database that is there already. */
     public record Database(String url, String user, String password) {
+        /** As settings under {@code hub}. */
+        public String settings() {
+            return "journal { kind = postgres, url = " + HubProcess.quoted(url) + ", user = " + HubProcess.quoted(user)
+                    + ", password = " + HubProcess.quoted(password) + " }";
+        }
     }
 
     /** One of the processes; away while it does not run. */
@@ -147,8 +152,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Of the node, as settings under {@code hub}. */
     public String journal() {
-        return "journal { kind = postgres, url = " + HubProcess.quoted(database.url()) + ", user = "
-                + HubProcess.quoted(database.user()) + ", password = " + HubProcess.quoted(database.password()) + " }";
+        return database.settings();
     }
 
     public Database database() {

@@ -82,6 +82,11 @@ public final class LocalPostgres implements AutoCloseable {
         return new LocalCluster.Database(url(address.address().getPort(), USER), USER, USER);
     }
 
+    /** Where it is now, without the proxy in between, which would add to each round trip that is timed. */
+    public LocalCluster.Database withoutProxy() {
+        return new LocalCluster.Database(url(server.port, USER), USER, USER);
+    }
+
     /** Makes another database on the same server. */
     public LocalCluster.Database create(String name) throws IOException {
         try (Connection connection = connect(server.port); Statement statement = connection.createStatement()) {

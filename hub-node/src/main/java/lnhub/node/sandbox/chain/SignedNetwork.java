@@ -1,4 +1,4 @@
-package lnhub.node;
+package lnhub.node.sandbox.chain;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import lnhub.actors.gossip.FundingOutputs;
 import lnhub.node.bitcoind.BitcoindRpc;
+import lnhub.node.config.Networks;
 import lnhub.protocol.crypto.Hashes;
 import lnhub.protocol.crypto.PrivateKey;
 import lnhub.protocol.signer.LocalNodeSigner;
@@ -41,11 +42,14 @@ import org.bitcoinj.base.BitcoinNetwork;
 import org.bitcoinj.base.SegwitAddress;
 
 /** A real network's graph on a private chain: signed with generated keys, with a funding output for each channel. */
-final class SignedNetwork {
+public final class SignedNetwork {
     private static final int OUTPUTS_PER_TRANSACTION = 1_000;
     /** The rewards of the first 150 are 7,450 BTC. */
     private static final int BLOCKS_FOR_COINS = 250;
     private static final int BTC_DIGITS = 8;
+    /** BOLT 7: a channel is announced at this depth. */
+    private static final int DEPTH = 6;
+    private static final Bytes32 CHAIN = Networks.REGTEST.chainHash();
 
     private final List<CompressedGossip.Entry> entries;
     private final Map<Integer, PrivateKey> nodeKeys = new HashMap<>();
@@ -55,7 +59,7 @@ final class SignedNetwork {
     private Graph graph = Graph.EMPTY;
 
     /** Reads Core Lightning's compressed gossip. The node with the most channels gets the key. */
-    SignedNetwork(Path file, PrivateKey ofLargestNode) throws IOException {
+    public SignedNetwork(Path file, PrivateKey ofLargestNode) throws IOException {
         try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
             entries = CompressedGossip.decode(in.readAllBytes());
         }
@@ -65,16 +69,16 @@ final class SignedNetwork {
         nodeKeys.put(Collections.max(degrees.entrySet(), Map.Entry.comparingByValue()).getKey(), ofLargestNode);
     }
 
-    Graph graph() {
+    public Graph graph() {
         return graph;
     }
 
-    FundingOutputs fundings() {
+    public FundingOutputs fundings() {
         return fundings;
     }
 
     /** Puts the channels on a chain whose bitcoind has no wallet yet, and signs their gossip. */
-    void fund(BitcoindRpc rpc) throws InterruptedException {
+    public void fund(BitcoindRpc rpc) throws InterruptedException {
         rpc.call("createwallet", "network");
         String miner = rpc.call("getnewaddress").asText();
         rpc.call("generatetoaddress", BLOCKS_FOR_COINS, miner);
@@ -90,7 +94,7 @@ final class SignedNetwork {
                 announce(channel, id);
             }
         }
-        rpc.call("generatetoaddress", TestNetwork.DEPTH, miner);
+        rpc.call("generatetoaddress", DEPTH, miner);
         rpc.call("unloadwallet", "network");
         for (PrivateKey key : nodeKeys.values()) {
             graph = graph.with(new Node.Announced(LocalGossip.nodeAnnouncement(new LocalNodeSigner(key),
@@ -112,7 +116,7 @@ final class SignedNetwork {
         PrivateKey other = nodeKeys.get(entry.second().node());
         PrivateKey oneFunds = fundingKey(channel, 0);
         PrivateKey otherFunds = fundingKey(channel, 1);
-        ChannelAnnouncement unsigned = LocalGossip.unsigned(TestPeer.CHAIN, id, Features.EMPTY, one.publicKey(),
+        ChannelAnnouncement unsigned = LocalGossip.unsigned(CHAIN, id, Features.EMPTY, one.publicKey(),
                 other.publicKey(), oneFunds.publicKey(), otherFunds.publicKey());
         Channel announced = Channel.announced(LocalGossip.assemble(unsigned, one.publicKey(),
                 LocalGossip.sign(unsigned, Bytes32.ZEROES, new LocalNodeSigner(one), oneFunds),
@@ -124,7 +128,7 @@ final class SignedNetwork {
     private Channel updated(Channel channel, CompressedGossip.Half half, PrivateKey signer, PrivateKey other) {
         long maximumMsat = Math.min(half.policy().htlcMaximumMsat(), channel.capacityMsat());
         RelayPolicy policy = half.policy().between(Math.min(half.policy().htlcMinimumMsat(), maximumMsat), maximumMsat);
-        ChannelUpdate update = LocalGossip.channelUpdate(TestPeer.CHAIN, channel.shortChannelId(),
+        ChannelUpdate update = LocalGossip.channelUpdate(CHAIN, channel.shortChannelId(),
                 new LocalNodeSigner(signer),
                 other.publicKey(), policy, half.enabled(), true, timestamp);
         return channel.with(Direction.of(update), new Direction(update, UpdateBudget.full(1, timestamp)));
