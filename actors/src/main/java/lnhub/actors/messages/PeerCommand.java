@@ -118,6 +118,10 @@ public sealed interface PeerCommand {
     record OpenNext() implements PeerCommand {
     }
 
+    /** To itself: whether the peer has signed a channel of ours. If not, the channel is asked. */
+    record OpenSigned(ChannelRef ref, boolean signed) implements PeerCommand {
+    }
+
     /** To itself: does this channel know that it is being opened? @param replyTo who has asked for it, if we have */
     record LookAfter(ChannelRef ref, ActorRef<ConnectionCommand> connection,
             Optional<ActorRef<Effect.Outcome>> replyTo) implements PeerCommand {

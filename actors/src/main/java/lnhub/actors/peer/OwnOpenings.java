@@ -14,8 +14,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import lnhub.actors.StageFailure;
+import lnhub.actors.messages.ChannelCommand;
+import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
+import lnhub.protocol.channel.AwaitingReady;
 import lnhub.protocol.channel.Effect.Outcome;
+import lnhub.protocol.channel.Normal;
 import lnhub.protocol.transactions.CoinChoice;
 import lnhub.protocol.units.ChannelRef;
 
@@ -27,12 +31,14 @@ final class OwnOpenings {
     static final int MAX_WAITING = 20;
     /** As many as a batch may have. */
     static final int MAX_TOGETHER = 50;
-    /** The peer may still be storing the channel that it has just signed. */
+    /** After an opening that the peer has not signed: it may still be busy with that one. */
     static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration ASK_AGAIN = Duration.ofMillis(10);
     static final String NOT_CONNECTED = "the peer is not connected";
     static final String NO_ANCHORS = "the peer does not offer option_anchors, without which fees can eat HTLCs";
 
     private final PeerServices services;
+    private final Entities entities;
     private final ActorContext<PeerCommand> context;
     private final TimerScheduler<PeerCommand> timers;
     private final Supplier<ChannelRef> newRef;
@@ -44,11 +50,15 @@ final class OwnOpenings {
     private boolean unfunded;
     private final Map<ChannelRef, PeerCommand.OpenFrom> prepared = new HashMap<>();
     private final Set<ChannelRef> begun = new HashSet<>();
+    /** Those that await the peer's funding_signed, until the pause is over. */
+    private final Set<ChannelRef> unsigned = new HashSet<>();
 
     /** @param newRef for channels that nobody has named */
-    OwnOpenings(PeerServices services, ActorContext<PeerCommand> context, TimerScheduler<PeerCommand> timers,
-            Supplier<ChannelRef> newRef, Supplier<Optional<PeerCommand.Connected>> connection) {
+    OwnOpenings(PeerServices services, Entities entities, ActorContext<PeerCommand> context,
+            TimerScheduler<PeerCommand> timers, Supplier<ChannelRef> newRef,
+            Supplier<Optional<PeerCommand.Connected>> connection) {
         this.services = services;
+        this.entities = entities;
         this.context = context;
         this.timers = timers;
         this.newRef = newRef;
@@ -129,6 +139,33 @@ final class OwnOpenings {
         }
     }
 
+    /** This channel has a record: if it is one of ours that was begun, its funding_created has left. */
+    void registered(ChannelRef ref) {
+        if (begun.contains(ref)) {
+            unsigned.add(ref);
+            signed(new PeerCommand.OpenSigned(ref, false));
+        }
+        settled(ref);
+    }
+
+    /** Core Lightning sends funding_signed only when it is ready for the next opening, so that ends the pause. */
+    void signed(PeerCommand.OpenSigned news) {
+        if (!unsigned.contains(news.ref())) {
+            return;
+        }
+        if (!news.signed()) {
+            entities.channel(news.ref()).<ChannelCommand.Snapshot>ask(ChannelCommand.Query::new, PAUSE)
+                    .thenAccept(channel -> {
+                        boolean signed = channel.state() instanceof AwaitingReady || channel.state() instanceof Normal;
+                        context.getSystem().scheduler().scheduleOnce(signed ? Duration.ZERO : ASK_AGAIN,
+                                () -> context.getSelf().tell(new PeerCommand.OpenSigned(news.ref(), signed)),
+                                context.getExecutionContext());
+                    });
+        } else if (unsigned.remove(news.ref()) && unsigned.isEmpty() && underWay() == 0) {
+            next();
+        }
+    }
+
     /** This channel is agreed upon, or has come to nothing. */
     void settled(ChannelRef ref) {
         if (begun.remove(ref) && underWay() == 0) {
@@ -137,6 +174,8 @@ final class OwnOpenings {
     }
 
     void next() {
+        timers.cancel(this);
+        unsigned.clear();
         busy = false;
         Optional.ofNullable(waiting.poll()).ifPresent(next -> prepare(next, false));
     }

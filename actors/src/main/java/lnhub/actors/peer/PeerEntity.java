@@ -97,7 +97,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
         this.dialler = new Dialler(nodeId, services, context, timers);
         this.relocation = new Relocation(nodeId, services, entities, context.getSelf(), timers);
         this.rollCall = new RollCall(entities, context.getSelf(), services.clock());
-        this.ownOpenings = new OwnOpenings(services, context, timers, this::newRef, () -> current);
+        this.ownOpenings = new OwnOpenings(services, entities, context, timers, this::newRef, () -> current);
         this.unrecorded = new BegunChannels(services.openings(), entities, context.getSelf(), timers);
         this.missed = new MissedChannels(nodeId, services, timers, unrecorded,
                 () -> passivate.accept(context.getSelf()));
@@ -158,6 +158,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
             case PeerCommand.OpenUnfunded later -> ownOpenings.openUnfunded(later.open());
             case PeerCommand.OpenWithScript open -> open(open);
             case PeerCommand.OpenNext next -> ownOpenings.next();
+            case PeerCommand.OpenSigned news -> ownOpenings.signed(news);
             case PeerCommand.LookAfter channel -> unrecorded.look(channel);
             case PeerCommand.Query query -> query.replyTo().tell(status(state));
             case PeerCommand.Describe describe ->
@@ -281,7 +282,7 @@ public final class PeerEntity extends EventSourcedBehavior<PeerCommand, PeerEven
     private Effect<PeerEvent, PeerState> register(PeerState state, PeerCommand.Register register) {
         boolean known = state.channels().containsKey(register.ref());
         boolean fresh = opening.values().remove(register.ref());
-        ownOpenings.settled(register.ref());
+        ownOpenings.registered(register.ref());
         unrecorded.settled(register.ref());
         if (current.isPresent()) {
             if (!known && !fresh) {

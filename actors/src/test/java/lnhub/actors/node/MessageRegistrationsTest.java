@@ -25,7 +25,7 @@ class MessageRegistrationsTest {
     private static final Set<String> STAYS = Set.of("ChannelCommand$Published", "ChannelCommand$CaughtUp",
             "ChannelCommand$Next", "ChannelCommand$Vanish", "PeerCommand$Dialled", "PeerCommand$OpenWithScript",
             "PeerCommand$Judged", "PeerCommand$OpenNext", "PeerCommand$Reconnect", "PeerCommand$Next",
-            "PeerCommand$Unknown", "PeerCommand$LookAfter", "PeerCommand$Relocate",
+            "PeerCommand$Unknown", "PeerCommand$LookAfter", "PeerCommand$Relocate", "PeerCommand$OpenSigned",
             "ConnectionCommand$Received", "ConnectionCommand$ReportUnsent", "ConnectionCommand$Closed",
             "ConnectionCommand$AnswerAgain", "ConnectionCommand$Heartbeat", "ConnectionCommand$Introduce",
             "ConnectionCommand$ThrottleOver",

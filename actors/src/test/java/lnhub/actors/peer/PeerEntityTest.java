@@ -1,6 +1,7 @@
 package lnhub.actors.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -244,6 +245,19 @@ class PeerEntityTest extends PeerFixture {
     }
 
     @Test
+    void thePeersSignatureEndsThePauseAndLetsOneMoreOpeningBegin() {
+        connected();
+        PeerCommand.Open open = new PeerCommand.Open(1_000_000, 0, true, true, Optional.empty(),
+                kit.<Effect.Outcome>createTestProbe().ref());
+        List.of(open, open, open).forEach(peer::tell);
+        peer.tell(new PeerCommand.Register(nextOpening(), CHANNEL_ID));
+        channel.expectMessageClass(ChannelCommand.Query.class, SOON).replyTo()
+                .tell(new ChannelCommand.Snapshot(TestStates.awaitingReady(1), true));
+        nextOpening();
+        assertThatThrownBy(() -> nextOrder(OwnOpenings.PAUSE.plusMillis(500))).hasMessageContaining("Timeout");
+    }
+
+    @Test
     void aChannelIsToldWhichCoinsPayForIt() {
         connected();
         CoinChoice chosen = new CoinChoice(List.of(), 6);
@@ -260,9 +274,13 @@ class PeerEntityTest extends PeerFixture {
     }
 
     private Command nextOrder() {
-        ChannelCommand next = channel.receiveMessage(SOON);
+        return nextOrder(SOON);
+    }
+
+    private Command nextOrder(Duration within) {
+        ChannelCommand next = channel.receiveMessage(within);
         while (!(next instanceof ChannelCommand.Ask ask)) {
-            next = channel.receiveMessage(SOON);
+            next = channel.receiveMessage(within);
         }
         return ask.command();
     }
