@@ -6,11 +6,13 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.RecoveryCompleted;
+import akka.persistence.typed.SnapshotSelectionCriteria;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EffectBuilder;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
+import akka.persistence.typed.javadsl.Recovery;
 import akka.persistence.typed.javadsl.SignalHandler;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -109,6 +111,12 @@ final class InvoiceEntity extends EventSourcedBehavior<InvoiceCommand, InvoiceEv
                 Backlog.<InvoiceCommand, InvoiceEvent, InvoiceState>of(InvoiceCommand.class, context, new Next(),
                         backlog -> new InvoiceEntity(paymentHash, channels, clock, awaitsReceipts, rows, residence,
                                 news, timers, backlog))));
+    }
+
+    /** It has no snapshots, and need not ask the database for one. */
+    @Override
+    public Recovery recovery() {
+        return Recovery.withSnapshotSelectionCriteria(SnapshotSelectionCriteria.none());
     }
 
     @Override

@@ -13,12 +13,14 @@ import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import lnhub.actors.cluster.PlacedById;
 import lnhub.actors.entity.ChannelGateway;
 import lnhub.actors.entity.OperatorList;
 import lnhub.actors.entity.Residence;
+import lnhub.persistence.tables.JournalWriter;
 import lnhub.protocol.channel.Effect;
 import lnhub.protocol.channel.Receipt;
 import lnhub.protocol.crypto.Hashes;
@@ -37,12 +39,14 @@ public final class Invoices {
     private final ClusterSharding sharding;
     private final InvoiceIssuer issuer;
     private final InstantSource clock;
+    private final Consumer<InvoiceView> news;
     private final Bytes32 namingKey;
 
-    private Invoices(ClusterSharding sharding, InvoiceIssuer issuer, InstantSource clock) {
+    private Invoices(ClusterSharding sharding, InvoiceIssuer issuer, InstantSource clock, Consumer<InvoiceView> news) {
         this.sharding = sharding;
         this.issuer = issuer;
         this.clock = clock;
+        this.news = news;
         this.namingKey = issuer.signer().invoiceNamingKey();
     }
 
@@ -68,7 +72,7 @@ public final class Invoices {
                 .withStopMessage(new InvoiceCommand.Stop())
                 .withSettings(settings.withPassivationStrategy(
                         settings.passivationStrategySettings().withIdleEntityPassivation(IDLE)))));
-        return new Invoices(sharding, issuer, clock);
+        return new Invoices(sharding, issuer, clock, news);
     }
 
     private static Residence residence(EntityContext<InvoiceCommand> entity, ActorRef<InvoiceCommand> self,
@@ -84,6 +88,29 @@ public final class Invoices {
      */
     public CompletionStage<InvoiceAnswer> add(NewInvoice wanted) {
         return add(issuer.issue(wanted, Math.floorDiv(clock.millis(), 1000)));
+    }
+
+    /**
+     * Makes one with a random preimage, and starts no entity for it: nobody can know its payment hash before it is
+     * stored, and most invoices are never paid.
+     *
+     * @param wanted without a preimage
+     * @param store  makes the invoice's first event durable
+     * @throws IllegalArgumentException says which value is out of its range
+     */
+    public <T> CompletionStage<T> create(NewInvoice wanted,
+            BiFunction<InvoiceView, JournalWriter.Row, CompletionStage<T>> store) {
+        if (wanted.preimage().isPresent()) {
+            throw new IllegalStateException("a given preimage may have an entity already");
+        }
+        StoredInvoice invoice = issuer.issue(wanted, Math.floorDiv(clock.millis(), 1000));
+        InvoiceEvent added = new InvoiceEvent.InvoiceAdded(invoice);
+        InvoiceView view = InvoiceState.UNKNOWN.apply(added).view().orElseThrow();
+        return store.apply(view, new JournalWriter.Row(persistenceId(invoice.paymentHash()), 1, added))
+                .thenApply(stored -> {
+                    news.accept(view);
+                    return stored;
+                });
     }
 
     /** As {@link #add}, a hold invoice: its HTLCs wait for {@link #settle} or {@link #cancel}. */

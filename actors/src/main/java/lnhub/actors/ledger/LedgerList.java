@@ -14,6 +14,7 @@ import lnhub.actors.BriefFailure;
 import lnhub.actors.Questions;
 import lnhub.actors.entity.OperatorList;
 import lnhub.persistence.kryo.KryoCodec;
+import lnhub.persistence.tables.JournalWriter;
 import lnhub.persistence.tables.Ledger;
 import lnhub.protocol.units.Bytes32;
 import org.slf4j.Logger;
@@ -44,9 +45,10 @@ public final class LedgerList<T> implements OperatorList<T> {
     public record Listed<T>(T view, long number, long success) {
     }
 
-    private record Waiting(Ledger.Entry entry, CompletableFuture<Ledger.Row> written) {
+    /** @param events for the journal, in the same transaction */
+    private record Waiting(Ledger.Entry entry, List<JournalWriter.Row> events, CompletableFuture<Ledger.Row> written) {
         Waiting then(Waiting next) {
-            return next.entry.follows(entry) ? new Waiting(next.entry, written) : this;
+            return next.entry.follows(entry) ? new Waiting(next.entry, events, written) : this;
         }
     }
 
@@ -62,8 +64,17 @@ public final class LedgerList<T> implements OperatorList<T> {
     /** Whoever calls has more important things to do than to deal with an exception. */
     @Override
     public CompletionStage<Ledger.Row> put(T view) {
+        return put(view, List.of());
+    }
+
+    /** Lists one that no entity has, and writes its first event with it: both or neither. */
+    CompletionStage<Listed<T>> create(T view, JournalWriter.Row event) {
+        return put(view, List.of(event)).thenApply(row -> new Listed<>(view, row.number(), 0));
+    }
+
+    private CompletionStage<Ledger.Row> put(T view, List<JournalWriter.Row> events) {
         try {
-            Waiting added = new Waiting(entry.apply(view), new CompletableFuture<>());
+            Waiting added = new Waiting(entry.apply(view), events, new CompletableFuture<>());
             synchronized (waiting) {
                 Waiting latest = waiting.merge(added.entry().paymentHash(), added, Waiting::then);
                 last = waiting.lastEntry().getValue().written();
@@ -88,7 +99,8 @@ public final class LedgerList<T> implements OperatorList<T> {
     private void write() {
         for (List<Waiting> batch = next(); !batch.isEmpty(); batch = next()) {
             try {
-                List<Ledger.Row> rows = ledger.put(batch.stream().map(Waiting::entry).toList());
+                List<Ledger.Row> rows = ledger.put(batch.stream().map(Waiting::entry).toList(), codec,
+                        batch.stream().flatMap(each -> each.events().stream()).toList());
                 for (int i = 0; i < rows.size(); i++) {
                     batch.get(i).written().complete(rows.get(i));
                 }

@@ -52,6 +52,10 @@ public record NodeInvoices(Invoices invoices, LedgerList<InvoiceView> list, Cloc
      * @param holdHash the payment hash of a hold invoice, whose preimage only the operator has
      */
     public CompletionStage<ListedInvoice> add(NewInvoice wanted, Optional<Bytes32> holdHash) {
+        if (holdHash.isEmpty() && wanted.preimage().isEmpty()) {
+            long askedMs = clock.millis();
+            return invoices.create(wanted, list::create).thenApply(listed -> asOf(listed, askedMs));
+        }
         return ask(() -> holdHash.map(hash -> invoices.hold(hash, wanted)).orElseGet(() -> invoices.add(wanted)));
     }
 

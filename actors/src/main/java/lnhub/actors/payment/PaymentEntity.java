@@ -6,11 +6,13 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.RecoveryCompleted;
+import akka.persistence.typed.SnapshotSelectionCriteria;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EffectBuilder;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
+import akka.persistence.typed.javadsl.Recovery;
 import akka.persistence.typed.javadsl.SignalHandler;
 import java.time.Duration;
 import java.util.HashMap;
@@ -103,6 +105,12 @@ final class PaymentEntity extends EventSourcedBehavior<PaymentCommand, PaymentEv
                 Backlog.<PaymentCommand, PaymentEvent, PaymentState>of(PaymentCommand.class, context, new Next(),
                         backlog -> new PaymentEntity(paymentHash, ports, context, timers, passivate, wake,
                                 backlog))));
+    }
+
+    /** It has no snapshots, and need not ask the database for one. */
+    @Override
+    public Recovery recovery() {
+        return Recovery.withSnapshotSelectionCriteria(SnapshotSelectionCriteria.none());
     }
 
     @Override

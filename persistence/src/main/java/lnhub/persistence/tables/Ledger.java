@@ -4,11 +4,15 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
+import lnhub.persistence.kryo.KryoCodec;
 import lnhub.protocol.units.Bytes32;
 
 /**
@@ -95,6 +99,9 @@ public final class Ledger {
     private record Last(long number, long success, long listedMs) {
     }
 
+    private record Change(Entry entry, Row row) {
+    }
+
     private final DataSource dataSource;
     private final int kind;
 
@@ -114,37 +121,61 @@ public final class Ledger {
 
     /** @param unnumbered the payment hashes of those that get no number among those that succeeded */
     public List<Row> put(List<Entry> entries, Set<Bytes32> unnumbered) throws SQLException {
+        return Sql.transaction(dataSource, connection -> put(connection, entries, unnumbered));
+    }
+
+    /** @param events are written into the journal by the same transaction */
+    public List<Row> put(List<Entry> entries, KryoCodec codec, List<JournalWriter.Row> events) throws SQLException {
         return Sql.transaction(dataSource, connection -> {
-            Last last = Sql.query(connection, "SELECT number, success, listed_ms FROM ledger_last WHERE kind = ? "
-                    + "FOR UPDATE", row -> new Last(row.getLong(1), row.getLong(2), row.getLong(3)), kind).getFirst();
-            List<Row> rows = new ArrayList<>();
-            for (Entry entry : entries) {
-                Row row = put(connection, entry, last,
-                        unnumbered.contains(entry.paymentHash()) ? UNNUMBERED : last.success() + 1);
-                last = new Last(Math.max(last.number(), row.number()), Math.max(last.success(), row.success()),
-                        Math.max(last.listedMs(), row.listedMs()));
-                rows.add(row);
+            if (!events.isEmpty()) {
+                JournalWriter.write(connection, codec, events);
             }
-            Sql.update(connection, "UPDATE ledger_last SET number = ?, success = ?, listed_ms = ? WHERE kind = ?",
-                    last.number(), last.success(), last.listedMs(), kind);
-            return rows;
+            return put(connection, entries, Set.of());
         });
     }
 
-    private Row put(Connection connection, Entry entry, Last last, long nextSuccess) throws SQLException {
-        Optional<Row> known = find(connection, entry.paymentHash());
-        if (known.isPresent() && known.get().has(entry)) {
-            return known.get();
+    private List<Row> put(Connection connection, List<Entry> entries, Set<Bytes32> unnumbered) throws SQLException {
+        Last before = Sql.query(connection, "SELECT number, success, listed_ms FROM ledger_last WHERE kind = ? "
+                + "FOR UPDATE", row -> new Last(row.getLong(1), row.getLong(2), row.getLong(3)), kind).getFirst();
+        Last last = before;
+        List<Row> rows = new ArrayList<>();
+        Map<Bytes32, Change> changes = new LinkedHashMap<>();
+        for (Entry entry : entries) {
+            Bytes32 hash = entry.paymentHash();
+            Optional<Row> known = changes.containsKey(hash) ? Optional.of(changes.get(hash).row())
+                    : find(connection, hash);
+            if (known.isPresent() && known.get().has(entry)) {
+                rows.add(known.get());
+                continue;
+            }
+            Row row = next(entry, known, last, unnumbered.contains(hash) ? UNNUMBERED : last.success() + 1);
+            last = new Last(Math.max(last.number(), row.number()), Math.max(last.success(), row.success()),
+                    Math.max(last.listedMs(), row.listedMs()));
+            changes.put(hash, new Change(entry, row));
+            rows.add(row);
         }
+        Sql.batch(connection, Dialect.of(connection).put(TABLE), List.copyOf(changes.values()), this::values);
+        if (!last.equals(before)) {
+            Sql.update(connection, "UPDATE ledger_last SET number = ?, success = ?, listed_ms = ? WHERE kind = ?",
+                    last.number(), last.success(), last.listedMs(), kind);
+        }
+        return rows;
+    }
+
+    private static Row next(Entry entry, Optional<Row> known, Last last, long nextSuccess) {
         Row place = known.filter(row -> row.begunMs() == entry.begunMs()).orElseGet(() -> new Row(last.number() + 1, 0,
                 0, 0, Math.max(last.listedMs(), entry.begunMs()), entry.record()));
         long success = place.success() == 0 && entry.state() == State.SUCCEEDED ? nextSuccess : place.success();
         long revision = Math.max(entry.revision(), known.map(Row::revision).orElse(0L));
-        Row row = new Row(place.number(), success, revision, entry.begunMs(), place.listedMs(), entry.record());
-        Sql.put(connection, TABLE, kind, entry.paymentHash().unsafeArray(), row.revision(), row.number(), success,
+        return new Row(place.number(), success, revision, entry.begunMs(), place.listedMs(), entry.record());
+    }
+
+    private List<Object> values(Change change) {
+        Entry entry = change.entry();
+        Row row = change.row();
+        return Arrays.asList(kind, entry.paymentHash().unsafeArray(), row.revision(), row.number(), row.success(),
                 number(entry.state()), row.begunMs(), row.listedMs(), entry.endsMs(),
                 entry.address().map(Bytes32::unsafeArray).orElse(null), row.record());
-        return row;
     }
 
     public Optional<Row> find(Bytes32 paymentHash) throws SQLException {
