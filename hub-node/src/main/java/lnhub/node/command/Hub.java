@@ -12,7 +12,6 @@ import lnhub.node.sandbox.demo.DemoChain;
 import lnhub.node.sandbox.demo.RpcChain;
 import lnhub.node.sandbox.processes.BitcoindBinary;
 import lnhub.node.sandbox.processes.BitcoindProcess;
-import picocli.CommandLine;
 
 /** Where the process begins. */
 public final class Hub {
@@ -20,14 +19,12 @@ public final class Hub {
     }
 
     public static void main(String[] arguments) {
-        boolean start = arguments.length > 0 && arguments[0].equals("start");
-        boolean signer = arguments.length > 0 && arguments[0].equals("signer");
-        if (start || signer) {
+        if (arguments.length > 0 && List.of("start", "signer").contains(arguments[0])) {
             NativeLibrary.unpackPrivately();
         }
-        CommandLine hub = signer ? HubCommand.ofSigner() : start ? HubCommand.toStart(HubNode::start)
-                : HubCommand.commandLine(HubNode::start, Hub::privateChain, Hub::bitcoind);
-        System.exit(hub.execute(arguments));
+        // A method reference would load the node's classes.
+        System.exit(HubCommand.forArguments(List.of(arguments), (config, signal) -> HubNode.start(config, signal),
+                Hub::privateChain, Hub::bitcoind).execute(arguments));
     }
 
     /** The demonstration's chain: embedded, in memory, shared over bitcoind's JSON-RPC. */

@@ -2,6 +2,12 @@ package lnhub.node.command;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import lnhub.node.Build;
 import lnhub.node.RunningNode;
 import lnhub.node.sandbox.demo.DemoChain;
@@ -32,42 +38,58 @@ public final class HubCommand implements Runnable {
     private HubCommand() {
     }
 
-    /** Knows only {@code start}: to read the options of all commands takes up to a second, and payments wait. */
+    /** Knows only {@code start}. */
     static CommandLine toStart(RunningNode.Starter nodes) {
-        return Arguments.readAsTyped(new CommandLine(new HubCommand()).addSubcommand(new StartCommand(nodes)))
-                .setExecutionExceptionHandler(HubCommand::failed);
-    }
-
-    /** Knows only {@code signer}, so that a signer's process loads nothing of the hub. */
-    static CommandLine ofSigner() {
-        return Arguments.readAsTyped(new CommandLine(new HubCommand()).addSubcommand(new SignerCommand()))
-                .setExecutionExceptionHandler(HubCommand::failed);
+        return with(Stream.of(new StartCommand(nodes)));
     }
 
     /** @param chains for the demonstration. @param bitcoinds for the demonstration on a real bitcoind */
     public static CommandLine commandLine(
             RunningNode.Starter nodes, DemoChain.Starter chains, DemoChain.Starter bitcoinds) {
-        CommandLine cluster = new CommandLine(new ClusterCommand(nodes, chains));
-        Verbs.cluster().forEach(cluster::addSubcommand);
-        CommandLine importLnd = new CommandLine(new ImportLndCommand());
-        importLnd.addSubcommand(new ImportLndCheck());
-        importLnd.addSubcommand(new ImportLndRun());
-        importLnd.addSubcommand(new ImportLndUndo());
-        importLnd.addSubcommand(new ImportLndKey());
-        importLnd.addSubcommand(new ImportLndSweep());
-        CommandLine hub = toStart(nodes)
-                .addSubcommand(new InitCommand())
-                .addSubcommand(new CommandLine(new SeedCommand()).addSubcommand(new SeedCommand.Encrypt()))
-                .addSubcommand(importLnd)
-                .addSubcommand(new SignerCommand())
-                .addSubcommand(new DemoCommand(nodes, chains, bitcoinds))
-                .addSubcommand(cluster)
-                .addSubcommand(new LabCommand())
-                .addSubcommand(new CommandLine(new ConfigCommand()).addSubcommand(new ConfigCommand.Check()))
-                .addSubcommand(new MineCommand())
-                .addSubcommand(new CompletionCommand());
-        Verbs.all().forEach(hub::addSubcommand);
-        return Arguments.readAsTyped(hub).setExecutionExceptionHandler(HubCommand::failed);
+        return with(Stream.concat(own(nodes, chains, bitcoinds).values().stream().map(Supplier::get),
+                Verbs.all().stream()));
+    }
+
+    /**
+     * Knows only the command that the arguments name, if they name one: to read the options of all takes a second, and
+     * a signer's process is to load nothing of the hub.
+     */
+    static CommandLine forArguments(List<String> arguments, RunningNode.Starter nodes, DemoChain.Starter chains,
+            DemoChain.Starter bitcoinds) {
+        return Arguments.command(arguments).filter(name -> !name.equals("completion"))
+                .flatMap(name -> Optional.ofNullable(own(nodes, chains, bitcoinds).get(name)).map(Supplier::get)
+                        .or(() -> Verbs.named(name)))
+                .map(command -> with(Stream.of(command))).orElseGet(() -> commandLine(nodes, chains, bitcoinds));
+    }
+
+    /** The commands that are not lncli's, by name and in the order of the help. */
+    private static Map<String, Supplier<Object>> own(
+            RunningNode.Starter nodes, DemoChain.Starter chains, DemoChain.Starter bitcoinds) {
+        Map<String, Supplier<Object>> own = new LinkedHashMap<>();
+        own.put("start", () -> new StartCommand(nodes));
+        own.put("init", () -> new InitCommand());
+        own.put("seed", () -> group(new SeedCommand(), List.of(new SeedCommand.Encrypt())));
+        own.put("import-lnd", () -> group(new ImportLndCommand(), List.of(new ImportLndCheck(), new ImportLndRun(),
+                new ImportLndUndo(), new ImportLndKey(), new ImportLndSweep())));
+        own.put("signer", () -> new SignerCommand());
+        own.put("demo", () -> new DemoCommand(nodes, chains, bitcoinds));
+        own.put("cluster", () -> group(new ClusterCommand(nodes, chains), Verbs.cluster()));
+        own.put("lab", () -> new LabCommand());
+        own.put("config", () -> group(new ConfigCommand(), List.of(new ConfigCommand.Check())));
+        own.put("mine", () -> new MineCommand());
+        own.put("completion", () -> new CompletionCommand());
+        return own;
+    }
+
+    private static CommandLine group(Object command, List<Object> subcommands) {
+        CommandLine group = new CommandLine(command);
+        subcommands.forEach(group::addSubcommand);
+        return group;
+    }
+
+    private static CommandLine with(Stream<Object> commands) {
+        return Arguments.readAsTyped(group(new HubCommand(), commands.toList()))
+                .setExecutionExceptionHandler(HubCommand::failed);
     }
 
     /** One line for what the user can mend; everything for what only we can. */

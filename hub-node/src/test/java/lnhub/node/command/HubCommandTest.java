@@ -12,7 +12,10 @@ import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,6 +24,8 @@ import lnhub.node.RunningNode;
 import lnhub.protocol.crypto.PublicKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
@@ -170,6 +175,33 @@ class HubCommandTest {
     void shellsLearnAllCommands() {
         assertThat(run(null, "completion")).isZero();
         assertThat(out.toString()).contains("openchannel", "--max_parts", "complete -F");
+    }
+
+    @Test
+    void eachCommandIsFoundByItsNameWithoutTheOthers() {
+        Map<String, CommandLine> all = HubCommand.commandLine(null, null, null).getSubcommands();
+        assertThat(all.keySet()).filteredOn(name -> !name.equals("completion")).allSatisfy(name -> {
+            Map<String, CommandLine> one = known(name);
+            assertThat(one).containsOnlyKeys(name);
+            assertThat(one.get(name).getUsageMessage()).isEqualTo(all.get(name).getUsageMessage());
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--rpcserver stop getinfo, getinfo",
+        "--lnddir=x -n regtest wallet accounts, wallet",
+        "signmessage stop, signmessage",
+        "completion, ",
+        "--help, ",
+        "getinf, "})
+    void onlyTheCommandThatIsNamedIsKnown(String words, String only) {
+        assertThat(known(words).keySet()).isEqualTo(only != null ? Set.of(only)
+                : HubCommand.commandLine(null, null, null).getSubcommands().keySet());
+    }
+
+    private static Map<String, CommandLine> known(String words) {
+        return HubCommand.forArguments(List.of(words.split(" ")), null, null, null).getSubcommands();
     }
 
     @Test

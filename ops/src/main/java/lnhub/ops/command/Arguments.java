@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.Stack;
 import java.util.function.Function;
@@ -35,6 +36,15 @@ public final class Arguments {
                 .registerConverter(long.class, whole(Long::valueOf))
                 .registerConverter(Integer.class, whole(Integer::valueOf))
                 .registerConverter(int.class, whole(Integer::valueOf));
+    }
+
+    /** The first word behind the options that name the node, each of which has a value. */
+    public static Optional<String> command(List<String> words) {
+        int at = 0;
+        while (at < words.size() && words.get(at).startsWith("-")) {
+            at += words.get(at).contains("=") ? 1 : 2;
+        }
+        return words.stream().skip(at).findFirst();
     }
 
     private static <T> ITypeConverter<T> whole(Function<String, T> parse) {

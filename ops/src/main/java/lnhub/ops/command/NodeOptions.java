@@ -1,14 +1,13 @@
 package lnhub.ops.command;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
-import com.google.protobuf.util.JsonFormat;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import lnhub.ops.access.ClientAccess;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,7 +36,7 @@ public final class NodeOptions {
             description = "a macaroon, instead of the one for everything")
     private Path macaroon;
     /** What node.json says, once it has been read. */
-    private Map<String, Value> listed = Map.of();
+    private JsonObject listed = new JsonObject();
 
     /** For a command with options of its own: to the process that runs in that folder, and no other. */
     public static NodeClient connect(Path dataFolder, String network, CommandSpec command) throws IOException {
@@ -61,26 +60,22 @@ public final class NodeOptions {
     private Optional<String> inNodeFile() throws IOException {
         listed = readNodeFile();
         return Optional.ofNullable(listed.get("rpc"))
-                .map(rpc -> rpc.getStringValue().replaceFirst(ALL_ADDRESSES, "127.0.0.1:"));
+                .map(rpc -> rpc.getAsString().replaceFirst(ALL_ADDRESSES, "127.0.0.1:"));
     }
 
     /** The REST address in node.json, if the process that is asked was found by that file. */
     Optional<String> restServer() {
-        return Optional.ofNullable(listed.get("rest")).map(Value::getStringValue);
+        return Optional.ofNullable(listed.get("rest")).map(JsonElement::getAsString);
     }
 
-    private Map<String, Value> readNodeFile() throws IOException {
+    private JsonObject readNodeFile() throws IOException {
         Path file = folder.resolve("node.json");
-        if (!Files.isReadable(file)) {
-            return Map.of();
-        }
-        Struct.Builder json = Struct.newBuilder();
         try {
-            JsonFormat.parser().merge(Files.readString(file), json);
-        } catch (InvalidProtocolBufferException damaged) {
+            return Files.isReadable(file) ? JsonParser.parseString(Files.readString(file)).getAsJsonObject()
+                    : new JsonObject();
+        } catch (JsonParseException | IllegalStateException damaged) {
             throw new IOException(file + " is damaged: say with --rpcserver where the node listens", damaged);
         }
-        return json.getFieldsMap();
     }
 
     /** A node of this machine may let us in without files; see {@code hub.rpc.plaintext-here}. */

@@ -1,6 +1,9 @@
 package lnhub.ops.command;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
 
 /** All verbs of the client, for a command line to mount. */
 public final class Verbs {
@@ -10,6 +13,14 @@ public final class Verbs {
     /** For the command that runs a cluster: new instances. */
     public static List<Object> cluster() {
         return List.of(new ClusterStatus(), new CommitVersion());
+    }
+
+    /** A new instance of one. The likely class is tried first, since reading a class's annotations takes time. */
+    public static Optional<Object> named(String name) {
+        List<Object> all = all();
+        return Stream.concat(all.stream().filter(verb -> verb.getClass().getSimpleName().equalsIgnoreCase(name)),
+                all.stream()).filter(verb -> verb.getClass().getAnnotation(Command.class).name().equals(name))
+                .findFirst();
     }
 
     /** New instances, each a picocli command, in the order in which help should show them. */
