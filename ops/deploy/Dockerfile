@@ -9,7 +9,7 @@ COPY bin /opt/hub/bin
 COPY runtime /opt/hub/runtime
 COPY lib /opt/hub/lib
 COPY licenses /opt/hub/licenses
-COPY LICENSE bom.cdx.json reference.conf hub.aot* /opt/hub/
+COPY LICENSE bom.cdx.json reference.conf *.aot /opt/hub/
 
 ENV PATH=/opt/hub/bin:$PATH HUB_DATA_FOLDER=/var/lib/hub HUB_JAVA_OPTS=-Xmx2g
 USER 10001:10001
