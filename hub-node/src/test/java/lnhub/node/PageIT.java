@@ -12,6 +12,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import lnhub.node.config.NodeConfig;
 import lnhub.ops.command.NodeClient;
@@ -162,8 +163,11 @@ class PageIT {
         mineUntilClosed(1);
         page.await("#verdict", "All is well.");
         panel(id(toBob));
-        assertThat(page.await("#story", "closed", history, "Swept")).containsPattern("Opened by us 2,000,000 sat block"
-                + " \\d+, fee [\\d,]+ sat, " + toBob.txid().reversed() + ".*Swept [\\d,]+ sat block \\d+, fee \\d");
+        // The books have a transaction's fee a moment after its block.
+        Pattern steps = Pattern.compile("Opened by us 2,000,000 sat block \\d+, fee [\\d,]+ sat, "
+                + toBob.txid().reversed() + ".*Swept [\\d,]+ sat block \\d+, fee \\d");
+        Await.holds("the fees", Await.LIMIT, () -> steps.matcher(page.text("#story")).find());
+        assertThat(page.await("#story", "closed", history, "Swept")).containsPattern(steps);
     }
 
     @Test

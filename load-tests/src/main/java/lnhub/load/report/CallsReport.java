@@ -21,7 +21,7 @@ import lnhub.node.sandbox.lab.Markup;
  */
 public record CallsReport(String size, List<Row> rows, List<Memory> memory, List<String> failures) {
     /** The system counts CPU time in ticks of 10 ms. */
-    private static final long LEAST_CPU_MS = 50;
+    private static final long LEAST_CPU_MS = 20;
     private static final double NANOS_PER_MS = 1e6;
     private static final List<String> HEADINGS = List.of("call", "via", "process", "hub ms", "lnd ms", "ratio",
             "hub CPU", "lnd CPU", "ratio");

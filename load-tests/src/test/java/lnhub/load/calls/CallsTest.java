@@ -58,7 +58,7 @@ class CallsTest {
     @Test
     void theWorstRatioOfWallOrCpuTimeIsLast() throws IOException {
         CallsReport report = CallsReport.of("small",
-                node(timing("cpu", 100, 900), timing("wall", 300, 40), timing("own", 900, 900)),
+                node(timing("cpu", 100, 900), timing("wall", 300, 10), timing("own", 900, 900)),
                 Optional.of(node(timing("cpu", 100, 100), timing("wall", 100, 1))));
         assertThat(report.rows()).extracting(row -> row.key().call(), Row::wallRatio, Row::cpuRatio).containsExactly(
                 Tuple.tuple("own", null, null), Tuple.tuple("wall", 3.0, null), Tuple.tuple("cpu", 1.0, 9.0));
