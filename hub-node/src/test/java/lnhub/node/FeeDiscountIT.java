@@ -36,8 +36,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("proof")
 @Timeout(600)
 class FeeDiscountIT {
-    private static final int ALICE_PPM = 40;
-    private static final InboundFee DISCOUNT = new InboundFee(0, -32);
+    /** Enough for a premium that is worth an update beside the margin of 400. */
+    private static final int ALICE_PPM = 200;
+    private static final InboundFee DISCOUNT = new InboundFee(0, -160);
     /** Type 55555 and eight bytes. */
     private static final Bytes ZEROS = Bytes.fromHex("fdd90308" + "00".repeat(8));
 
