@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.nio.file.Path;
@@ -35,7 +36,12 @@ class AskedInAnOutageIT {
                 hub = network.start(network.configure("hub", DurablePostgres.journal(postgres)));
             }
             try (NodeClient shop = hub.client()) {
-                assertThatThrownBy(() -> shop.lightning().addInvoice(Invoice.newBuilder().setValueMsat(1_000).build()))
+                Invoice invoice = Invoice.newBuilder().setValueMsat(1_000).build();
+                assertThatThrownBy(() -> shop.lightning().addInvoice(invoice))
+                        .isInstanceOf(StatusRuntimeException.class).hasMessageContaining("database does not answer");
+                // With a given preimage its entity is asked.
+                Invoice given = invoice.toBuilder().setRPreimage(ByteString.copyFrom(new byte[32])).build();
+                assertThatThrownBy(() -> shop.lightning().addInvoice(given))
                         .isInstanceOf(StatusRuntimeException.class).hasMessageContaining("no answer in time");
             }
             assertThat(new Cli(hub).run("listinvoices").err()).startsWith("the database does not answer");
