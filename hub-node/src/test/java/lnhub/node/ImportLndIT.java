@@ -108,7 +108,7 @@ class ImportLndIT {
             importLnd(0, words(busy), "run", "--yes", "--trust_import");
             HubNode node = real.start(config);
             Cli cli = new Cli(node);
-            real.fund(node, 4);
+            real.mineRewards(List.of(node), 4);
 
             assertThat(cli.ask("pendingchannels").path("pending_force_closing_channels").findValuesAsText(
                     "channel_point")).containsExactlyInAnyOrder(busy.channelPoint("dave"), busy.channelPoint("erin"));

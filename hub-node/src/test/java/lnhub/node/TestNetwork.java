@@ -210,11 +210,16 @@ final class TestNetwork implements AutoCloseable {
 
     /** Together, since every node reads the hundred blocks in which rewards ripen. */
     void fund(List<HubNode> funded, int coins) {
+        mineRewards(funded, coins);
+        funded.forEach(node -> awaitCoins(node, coins));
+    }
+
+    /** For a node whose sweeper may spend a coin as soon as it is mature. */
+    void mineRewards(List<HubNode> funded, int coins) {
         for (int i = 0; i < coins; i++) {
             funded.forEach(node -> mine(1, Await.get(node.assembly().wallet().newAddress())));
         }
         mine(COINBASE_MATURITY);
-        funded.forEach(node -> awaitCoins(node, coins));
     }
 
     private static void awaitCoins(HubNode node, int coins) {
