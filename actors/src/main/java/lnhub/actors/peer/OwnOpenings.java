@@ -18,6 +18,8 @@ import lnhub.actors.messages.ChannelCommand;
 import lnhub.actors.messages.Entities;
 import lnhub.actors.messages.PeerCommand;
 import lnhub.protocol.channel.AwaitingReady;
+import lnhub.protocol.channel.AwaitingSignature;
+import lnhub.protocol.channel.ChannelState;
 import lnhub.protocol.channel.Effect.Outcome;
 import lnhub.protocol.channel.Normal;
 import lnhub.protocol.transactions.CoinChoice;
@@ -134,9 +136,7 @@ final class OwnOpenings {
     void failed(PeerCommand.OpenFrom wanted, String reason) {
         prepared.remove(wanted.ref());
         refuse(wanted, reason);
-        if (underWay() == 0) {
-            next();
-        }
+        next();
     }
 
     /** This channel has a record: if it is one of ours that was begun, its funding_created has left. */
@@ -155,14 +155,20 @@ final class OwnOpenings {
         }
         if (!news.signed()) {
             entities.channel(news.ref()).<ChannelCommand.Snapshot>ask(ChannelCommand.Query::new, PAUSE)
-                    .thenAccept(channel -> {
-                        boolean signed = channel.state() instanceof AwaitingReady || channel.state() instanceof Normal;
-                        context.getSystem().scheduler().scheduleOnce(signed ? Duration.ZERO : ASK_AGAIN,
-                                () -> context.getSelf().tell(new PeerCommand.OpenSigned(news.ref(), signed)),
-                                context.getExecutionContext());
-                    });
-        } else if (unsigned.remove(news.ref()) && unsigned.isEmpty() && underWay() == 0) {
+                    .thenAccept(channel -> answered(news.ref(), channel.state()));
+        } else if (unsigned.remove(news.ref()) && unsigned.isEmpty()) {
             next();
+        }
+    }
+
+    /** In any thread. */
+    private void answered(ChannelRef ref, ChannelState state) {
+        if (state instanceof AwaitingReady || state instanceof Normal) {
+            context.getSelf().tell(new PeerCommand.OpenSigned(ref, true));
+        } else if (state instanceof AwaitingSignature) {
+            context.getSystem().scheduler().scheduleOnce(ASK_AGAIN,
+                    () -> context.getSelf().tell(new PeerCommand.OpenSigned(ref, false)),
+                    context.getExecutionContext());
         }
     }
 
@@ -173,7 +179,11 @@ final class OwnOpenings {
         }
     }
 
+    /** Not beside another one: the end of the pause may have waited behind the signature that ended it. */
     void next() {
+        if (underWay() > 0) {
+            return;
+        }
         timers.cancel(this);
         unsigned.clear();
         busy = false;
