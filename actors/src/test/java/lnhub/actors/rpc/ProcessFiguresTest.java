@@ -138,14 +138,26 @@ class ProcessFiguresTest extends HubFixture {
         assertThat(figures().chain().block()).isEqualTo(TestHub.NOW);
     }
 
-    /** In the thread's own time, since others use this machine too. */
-    @Test
-    void aLookAtTenThousandChannelsIsCheap() {
+    private void haveChannels(int count) {
         ChannelState state = TestStates.withOutgoing(TestStates.normal(1), 30_000_000);
-        for (int n = 0; n < 10_000; n++) {
+        for (int n = 0; n < count; n++) {
             hub.channels.update(new ChannelRef(Bytes32.wrap(ByteBuffer.allocate(Bytes32.SIZE).putInt(n).array())),
                     state, true, 1);
         }
+    }
+
+    @Test
+    void channelsBeyondTheLargestHundredShareOneRow() {
+        haveChannels(10_000);
+        assertThat(figures().channels()).hasSize(101).last().satisfies(others ->
+                assertThat(others.held().orElseThrow().active()).isEqualTo(9_900));
+    }
+
+    /** In the thread's own time, since others use this machine too. */
+    @Test
+    @Tag("benchmark")
+    void aLookAtTenThousandChannelsIsCheap() {
+        haveChannels(10_000);
         ThreadMXBean thread = ManagementFactory.getThreadMXBean();
         long[] nanos = LongStream.range(0, 40).map(run -> {
             long began = thread.getCurrentThreadCpuTime();

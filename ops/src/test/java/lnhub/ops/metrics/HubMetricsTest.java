@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
 import lnhub.ops.page.SampleNode;
 import lnhub.ops.page.SampleSigner;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -118,6 +119,7 @@ class HubMetricsTest {
 
     /** As many channels as are ever named; in the thread's own time, since others use this machine too. */
     @Test
+    @Tag("benchmark")
     void writingItDownIsCheap() {
         node.namedChannels = 100;
         ThreadMXBean thread = ManagementFactory.getThreadMXBean();
