@@ -143,6 +143,12 @@ public final class LedgerList<T> implements OperatorList<T> {
                 .thenApply(Ledger.Row::number);
     }
 
+    /** Empty unless it is listed as succeeded, which nothing undoes. */
+    CompletionStage<Optional<Listed<T>>> findSucceeded(Bytes32 paymentHash) {
+        return blocking.ask(() -> ledger.find(paymentHash).filter(row -> row.success() != 0 && !row.isDeleted())
+                .map(this::listed));
+    }
+
     CompletionStage<Optional<Listed<T>>> findByAddress(Bytes32 address) {
         return blocking.ask(() -> ledger.findByAddress(address).map(this::listed));
     }

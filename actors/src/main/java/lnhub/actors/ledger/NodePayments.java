@@ -1,6 +1,9 @@
 package lnhub.actors.ledger;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import lnhub.actors.api.Refused;
@@ -23,6 +26,9 @@ import lnhub.protocol.units.Bytes32;
  * payment is one update, and the last one is over. Cancelling a subscription stops the updates, never the payment.
  */
 public class NodePayments {
+    /** A payment in flight can be followed while the database is away. */
+    private static final long LEDGER_WITHIN_MS = 200;
+
     private final Payments payments;
     private final SecretSource secrets;
     private final LedgerList<PaymentView> list;
@@ -54,7 +60,20 @@ public class NodePayments {
 
     /** The payment as it is now, then its changes. Refuses with NOT_FOUND. */
     public Subscription track(Bytes32 paymentHash, Updates<Listed<PaymentView>> updates) {
-        return payments.track(paymentHash, listener(updates))::run;
+        // One that has succeeded need not be read from the journal again.
+        CompletionStage<Subscription> tracked = list.findSucceeded(paymentHash).toCompletableFuture()
+                .completeOnTimeout(Optional.empty(), LEDGER_WITHIN_MS, TimeUnit.MILLISECONDS)
+                .exceptionally(_ -> Optional.empty())
+                .thenApply(listed -> listed.filter(last -> !PaymentCuts.isUnderWay(last.view()))
+                        .map(last -> tellOnly(last, updates))
+                        .orElseGet(() -> payments.track(paymentHash, listener(updates))::run));
+        return () -> tracked.thenAccept(Subscription::cancel);
+    }
+
+    private static Subscription tellOnly(Listed<PaymentView> last, Updates<Listed<PaymentView>> updates) {
+        updates.next(last);
+        updates.completed();
+        return () -> { };
     }
 
     /** Every change of every payment, from now on. */

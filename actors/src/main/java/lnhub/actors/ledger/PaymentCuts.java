@@ -29,7 +29,7 @@ record PaymentCuts(Ledger ledger, PaymentBookings books, KryoCodec codec, Questi
 
     CompletionStage<Void> one(Bytes32 paymentHash, boolean onlyFailedAttempts) {
         return blocking.ask(() -> {
-            Row row = ledger.find(paymentHash).filter(known -> known.record().length > 0)
+            Row row = ledger.find(paymentHash).filter(known -> !known.isDeleted())
                     .orElseThrow(() -> new Refused(Refused.Code.NOT_FOUND, "there is no payment with this hash"));
             PaymentView payment = codec.decode(row.record(), PaymentView.class);
             books.bookPayments(List.of(row));
@@ -83,7 +83,7 @@ record PaymentCuts(Ledger ledger, PaymentBookings books, KryoCodec codec, Questi
     }
 
     /** Of one that has succeeded there may be parts whose end was not heard yet. */
-    private static boolean isUnderWay(PaymentView payment) {
+    static boolean isUnderWay(PaymentView payment) {
         return !payment.isOver() || payment.attempts().stream().anyMatch(attempt -> attempt.end().isEmpty());
     }
 

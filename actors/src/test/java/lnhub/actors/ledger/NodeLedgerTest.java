@@ -56,6 +56,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Payments and invoices as an operator finds them again, from a real table. */
 @Tag("ci")
@@ -165,6 +167,17 @@ class NodeLedgerTest {
         assertThat(listed()).containsExactly(1L, 4L);
         assertThat(get(ledger.deletePayments(false, false))).isEqualTo(1);
         assertThat(listed()).containsExactly(1L);
+    }
+
+    /** The others are tracked through their entities. */
+    @ParameterizedTest
+    @CsvSource({"SUCCEEDED, false, true", "SUCCEEDED, true, false", "FAILED, false, false", "IN_FLIGHT, false, false"})
+    void onlyAListedSuccessIsFinal(PaymentStatus status, boolean deleted, boolean found) throws Exception {
+        get(ledger.paid().put(payment(1, 1, status)));
+        if (deleted) {
+            get(ledger.deletePayment(hash(1), false));
+        }
+        assertThat(get(ledger.paid().findSucceeded(hash(1))).isPresent()).isEqualTo(found);
     }
 
     private static Attempt attempt(long number, AttemptEnd end) {

@@ -74,6 +74,10 @@ public final class Ledger {
         public boolean has(Entry entry) {
             return !entry.follows(revision, success != 0);
         }
+
+        public boolean isDeleted() {
+            return record.length == 0;
+        }
     }
 
     /**
