@@ -42,10 +42,14 @@ public final class ClusterTransport {
               gossip-interval = 10 s
               unreachable-nodes-reaper-interval = 10 s
               failure-detector.heartbeat-interval = 10 s
+              downing-provider-class = ""
               sharding.rebalance-interval = 1 hour
+              sharding.distributed-data { gossip-interval = 1 minute, notify-subscribers-interval = 1 minute }
+              typed.receptionist { distributed-data.gossip-interval = 1 minute, pruning-interval = 1 hour }
               # A process that stops waits for the next of these.
               leader-actions-interval = 500 ms
             }
+            akka.remote.watch-failure-detector { heartbeat-interval = 10 s, unreachable-nodes-reaper-interval = 10 s }
             """);
 
     private ClusterTransport() {
