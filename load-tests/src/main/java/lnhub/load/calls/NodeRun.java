@@ -63,6 +63,8 @@ final class NodeRun {
                 + NodeFile.text(peer.addresses().lightning()) + "'}}");
         open(node, peer, chain, LARGE_CHANNEL_SAT);
         timeRestart();
+        // A hub polls bitcoind until ZMQ has told of a transaction and a block, which takes minutes on mainnet.
+        fund(peer, 1);
         Thread.sleep(SETTLING);
         long residentMb = node.residentBytes() / BYTES_PER_MB;
         if (settings.wants(CallsSettings.IDLE)) {
