@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import lnhub.load.report.CallsReport.Age;
 import lnhub.load.report.CallsReport.Key;
 import lnhub.load.report.CallsReport.Timing;
@@ -47,12 +48,11 @@ final class CallTimer {
     void time(List<Call> calls) throws IOException, InterruptedException {
         Map<Key, Timing> young = new LinkedHashMap<>();
         for (Call call : calls) {
-            for (Via via : List.of(Via.GRPC, Via.REST)) {
-                if (has(call, via)) {
-                    batch(call, via, Age.YOUNG, count(call, YOUNG_CALLS))
-                            .ifPresent(timing -> young.put(timing.key(), timing));
-                }
-            }
+            Optional<Timing> grpc = batch(call, Via.GRPC, Age.YOUNG, count(call, YOUNG_CALLS));
+            // Only gRPC says that a node lacks a call: REST's 404 is also the answer for a missing invoice.
+            Optional<Timing> rest = grpc.isPresent() && has(call, Via.REST)
+                    ? batch(call, Via.REST, Age.YOUNG, count(call, YOUNG_CALLS)) : Optional.empty();
+            Stream.concat(grpc.stream(), rest.stream()).forEach(timing -> young.put(timing.key(), timing));
         }
         timings.addAll(young.values());
         for (Call call : calls) {
