@@ -136,17 +136,24 @@ final class NodeRun {
         fund(node, size.utxos - FIRST_UTXOS);
         timer.repeat("addinvoice", size.invoices);
         timer.repeat("payinvoice", size.payments);
-        try (Crowd crowd = new Crowd(PublicKey.fromHex(node.id()), node.addresses().lightning(), size.channels - 1,
-                node.id().hashCode(), 0, 1, new Unpaid())) {
-            crowd.connect(crowd.peers());
-            crowd.open(crowd.peers(), 1, SMALL_CHANNEL_SAT, chain.coins());
-            crowd.expectBreaks();
+        withSyntheticPeers(size.channels - 1, node.id().hashCode(), () -> {
             warmUpClients();
             node.stop();
             start(size.channels);
             Thread.sleep(SETTLING);
             progress.accept("timing its calls");
             timer.time(settings.calls(false));
+        });
+    }
+
+    /** Each opens a channel, and stays connected during the step. */
+    private void withSyntheticPeers(int peers, long seed, Step step) throws IOException, InterruptedException {
+        try (Crowd crowd = new Crowd(PublicKey.fromHex(node.id()), node.addresses().lightning(), peers, seed, 0, 1,
+                new Unpaid())) {
+            crowd.connect(crowd.peers());
+            crowd.open(crowd.peers(), 1, SMALL_CHANNEL_SAT, chain.coins());
+            crowd.expectBreaks();
+            step.run();
         }
     }
 
@@ -173,12 +180,14 @@ final class NodeRun {
         awaitGraph(peer, real);
         node.start();
         awaitGraph(node, real);
-        node.stop();
-        node.start();
-        awaitGraph(node, real);
-        Thread.sleep(SETTLING);
-        progress.accept("timing its calls on the graph");
-        timer.time(settings.calls(true));
+        // Routes begin with a channel to the graph's largest node.
+        withSyntheticPeers(1, RealGraph.SEED, () -> {
+            node.stop();
+            start(2);
+            awaitGraph(node, real);
+            progress.accept("timing its calls on the graph");
+            timer.time(settings.calls(true));
+        });
     }
 
     /** lnd drops the channels that are disabled both ways, a third of all. */

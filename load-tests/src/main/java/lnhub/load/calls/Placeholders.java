@@ -81,7 +81,7 @@ final class Placeholders {
         return switch (name) {
             case "self" -> node.id();
             case "peer" -> peer.id();
-            case "large_node" -> graph.orElseThrow().payer();
+            case "large_node" -> graph.orElseThrow().largest();
             case "chan_id" -> channels().getFirst().path("chan_id").asText();
             case "chan_txid" -> channels().getFirst().path("channel_point").asText().split(":")[0];
             case "chan_index" -> channels().getFirst().path("channel_point").asText().split(":")[1];

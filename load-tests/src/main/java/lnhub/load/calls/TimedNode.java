@@ -44,16 +44,16 @@ final class TimedNode implements AutoCloseable {
         return new TimedNode(at, List.of(hub, "start", "--config", settings.toString()), database);
     }
 
-    /** With lnd's defaults, but for its ports and a wallet without a password. */
+    /** With lnd's defaults, but for its ports, a wallet without a password, and room for all peers at once. */
     static TimedNode lnd(Path programs, Path folder, Regtest chain) throws IOException {
         Files.createDirectories(folder);
         Api.Addresses at = Api.Addresses.free(folder, (rpc, arguments) -> Stream.concat(Stream.of(
                 programs.resolve("lncli").toString(), "--lnddir=" + folder, "--network=regtest", "--rpcserver=" + rpc),
                 arguments.stream()).toList());
         return new TimedNode(at, Stream.concat(Stream.of(programs.resolve("lnd").toString(), "--lnddir=" + folder,
-                "--noseedbackup", "--nobootstrap", "--listen=" + NodeFile.text(at.lightning()),
-                "--rpclisten=" + NodeFile.text(at.grpc()), "--restlisten=" + NodeFile.text(at.rest())),
-                chain.lndOptions().stream()).toList(), Optional.empty());
+                "--noseedbackup", "--nobootstrap", "--num-restricted-slots=" + CallsSettings.Size.LARGE.channels,
+                "--listen=" + NodeFile.text(at.lightning()), "--rpclisten=" + NodeFile.text(at.grpc()),
+                "--restlisten=" + NodeFile.text(at.rest())), chain.lndOptions().stream()).toList(), Optional.empty());
     }
 
     /** Returns when it answers, and has read the chain. */

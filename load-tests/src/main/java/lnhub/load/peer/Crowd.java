@@ -89,17 +89,22 @@ public final class Crowd implements AutoCloseable {
         this.threads = Executors.newScheduledThreadPool(Runtime.getRuntime().availableProcessors());
         this.habits = new SyntheticChannel.Habits(threads, gatherMs, checkEvery,
                 new SyntheticChannel.Heard());
-        this.seed = NodeSeed.of(Hashes.sha256(Long.toString(seed).getBytes()).toBytes());
-        this.onions = new OnionKey(new LocalNodeSigner(key(0)));
-        this.transport = new LightningTransport(key(0), connection -> null, TransportSettings.DEFAULT,
+        this.seed = nodeSeed(seed);
+        this.onions = new OnionKey(new LocalNodeSigner(key(seed, 0)));
+        this.transport = new LightningTransport(key(seed, 0), connection -> null, TransportSettings.DEFAULT,
                 new SecureRandom());
         for (int number = 1; number <= size; number++) {
-            peers.add(new SyntheticPeer(number, key(number), this, transport));
+            peers.add(new SyntheticPeer(number, key(seed, number), this, transport));
         }
     }
 
-    private PrivateKey key(int number) {
-        return PrivateKey.wrap(seed.secret("peer " + number).toArray());
+    private static NodeSeed nodeSeed(long seed) {
+        return NodeSeed.of(Hashes.sha256(Long.toString(seed).getBytes()).toBytes());
+    }
+
+    /** The node key of a peer of the crowd with this seed. The first peer has the number 1. */
+    public static PrivateKey key(long seed, int number) {
+        return PrivateKey.wrap(nodeSeed(seed).secret("peer " + number).toArray());
     }
 
     public List<SyntheticPeer> peers() {

@@ -98,7 +98,7 @@ public final class SignedNetwork {
         rpc.call("unloadwallet", "network");
         for (PrivateKey key : nodeKeys.values()) {
             graph = graph.with(new Node.Announced(LocalGossip.nodeAnnouncement(new LocalNodeSigner(key),
-                    Features.of(Features.BASIC_MPP),
+                    Features.of(Features.VAR_ONION_OPTIN, Features.PAYMENT_SECRET, Features.BASIC_MPP),
                     Bytes.fromHex("3399ff"), Bytes32.ZEROES, Bytes.fromHex("017f0000010001"), timestamp),
                     UpdateBudget.full(1, timestamp)));
         }
